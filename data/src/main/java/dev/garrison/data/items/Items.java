@@ -3,9 +3,9 @@ package dev.garrison.data.items;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
+import dev.garrison.data.statistics.Indices;
 import dev.garrison.experiments.Dataset;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -89,10 +89,6 @@ public final class Items {
 
   /** Returns each item's rows, in ascending order. */
   public int[][] rows() {
-    List<IntStream.Builder> rows = Stream.generate(IntStream::builder).limit(count).toList();
-    for (int row = 0; row < byRow.length; row++) {
-      rows.get(byRow[row]).add(row);
-    }
-    return rows.stream().map(item -> item.build().toArray()).toArray(int[][]::new);
+    return Indices.grouped(byRow.length, this::itemOf).toArray(int[][]::new);
   }
 }

@@ -1,8 +1,10 @@
 package dev.garrison.data.leaks;
 
 import dev.garrison.data.statistics.Dependence;
+import dev.garrison.data.tables.reading.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds a column, such as a farm, whose rows are alike in their label and in most measurements. A
@@ -23,37 +25,31 @@ final class GroupColumns {
   /** A column that the user has listed as categories is one. */
   static Optional<String> doubt(RawTable table) {
     int[] rows = table.spread(MOST_ROWS);
-    double[] labels = table.values(table.label(), rows);
-    Dependence label =
-        new Dependence(rows.length, k -> labels[k], table.label().isCategory(), rows.length);
+    Dependence label = table.dependence(table.label(), rows);
     List<RawColumn> measured =
         table.inputs().stream().filter(RawColumn::isNumber).limit(MOST_COLUMNS).toList();
-    return table.inputs().stream()
-        .filter(column -> column.isCategory() && column.origin() == RawColumn.Origin.GUESS)
-        .filter(column -> column.words().size() >= LEAST_GROUPS && measured.size() > 1)
-        .limit(MOST_COLUMNS)
-        .filter(column -> {
-          double[] groups = table.values(column, rows);
-          return label.onCategories(k -> groups[k]) >= OF_LABEL
-              && 2
-                      * measured.stream()
-                          .filter(one -> follows(table.values(one, rows), groups))
-                          .count()
-                  > measured.size();
-        })
-        .findFirst()
-        .map(column ->
+    Predicate<RawColumn> hasManyGroups =
+        column ->
+            column.isCategory()
+                && column.field().isGuessed()
+                && column.words().size() >= LEAST_GROUPS;
+    for (RawColumn column :
+        table.inputs().stream().filter(hasManyGroups).limit(MOST_COLUMNS).toList()) {
+      double[] groups = table.values(column, rows);
+      Predicate<RawColumn> follows =
+          other -> table.dependence(other, rows).onCategories(k -> groups[k]) >= OF_MEASUREMENT;
+      if (measured.size() > 1
+          && label.onCategories(k -> groups[k]) >= OF_LABEL
+          && 2 * measured.stream().filter(follows).count() > measured.size()) {
+        return Optional.of(
             "the rows of each value of %s have similar inputs and labels, so the scores hold only for these %d values; if new rows will have them too, say %s, and otherwise keep each group together with %s"
                 .formatted(
-                    column,
+                    column.field(),
                     column.words().size(),
-                    column.argument("category"),
-                    column.argument("split-by")));
-  }
-
-  private static boolean follows(double[] values, double[] groups) {
-    return new Dependence(values.length, k -> values[k], false, values.length)
-            .onCategories(k -> groups[k])
-        >= OF_MEASUREMENT;
+                    column.field().argument(Kind.CATEGORY),
+                    column.splitBy()));
+      }
+    }
+    return Optional.empty();
   }
 }

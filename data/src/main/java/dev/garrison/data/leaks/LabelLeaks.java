@@ -4,6 +4,8 @@ import com.google.common.primitives.Ints;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.statistics.Dependence;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -52,13 +54,13 @@ final class LabelLeaks {
       }
       // Equal texts rightly have equal labels, so these values only say whether there is one
       IntToDoubleFunction values =
-          column.type() == RawColumn.Type.TEXT
+          column.field().kind() == Kind.TEXT
               ? row -> Double.isNaN(table.value(row, column)) ? Double.NaN : 0
               : row -> table.value(row, column);
       double[] cells =
           IntStream.of(rows)
               .mapToDouble(values)
-              .map(value -> column.placeholders().contains(value) ? Double.NaN : value)
+              .map(value -> column.isPlaceholder(value) ? Double.NaN : value)
               .toArray();
       if (determines(table, column, label, values) || gapsDetermine(table, label, values)) {
         warnings.add(warning(column, "the label"));
@@ -75,15 +77,12 @@ final class LabelLeaks {
   }
 
   private static TableNote warning(RawColumn column, String revealed) {
-    return TableNote.ofColumn(
+    Field field = column.field();
+    return field.note(
         Harm.INFLATED_SCORES,
-        column.name(),
         "%s alone nearly gives %s, so the scores may be too good; keep it if its values are known when you predict, or else leave it out %s",
-        column,
         revealed,
-        column.origin() == RawColumn.Origin.SCHEMA
-            ? "of the schema"
-            : column.listedIn("drop").within("with %s"));
+        field.learns() ? field.argument(Kind.DROP).within("with %s") : "of the schema");
   }
 
   private static boolean determines(
@@ -126,8 +125,8 @@ final class LabelLeaks {
       return false;
     }
     Dependence label =
-        new Dependence(
-            known.length, k -> labels[known[k]], table.label().isCategory(), known.length);
+        Dependence.of(
+            IntStream.of(known).mapToDouble(k -> labels[k]).toArray(), table.label().isCategory());
     return determines(table, column, label, k -> cells[known[k]]);
   }
 

@@ -2,19 +2,16 @@ package dev.garrison.data.leaks;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.text.Escape;
-import java.util.Collection;
+import dev.garrison.data.statistics.Indices;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -77,25 +74,22 @@ final class LabelParts {
     if (!discrete && DoubleStream.of(cells).allMatch(value -> Math.abs(value) > 0)) {
       return Optional.empty();
     }
-    Map<Double, List<Integer>> groups =
-        IntStream.range(0, cells.length)
-            .boxed()
-            .collect(
-                Collectors.groupingBy(
-                    row -> discrete ? cells[row] : Math.abs(Math.signum(cells[row])),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+    DoubleUnaryOperator group = cell -> discrete ? cell : Math.abs(Math.signum(cell));
+    List<int[]> groups =
+        Indices.grouped(
+            cells.length, row -> Double.doubleToLongBits(group.applyAsDouble(cells[row])));
     if (groups.size() < 2) {
       return Optional.empty();
     }
     Optional<String> ofClass =
         label.isCategory()
-            ? separatedClass(groups.values())
+            ? separatedClass(groups)
                 .map(this::describe)
                 .or(() ->
                     onlyFilledClass(cells).map(only -> describe(only) + " wherever it is known"))
             : Optional.empty();
-    return ofClass.or(() -> areBins(groups) ? Optional.of("the label's range") : Optional.empty());
+    return ofClass.or(
+        () -> areBins(groups, cells) ? Optional.of("the label's range") : Optional.empty());
   }
 
   private String describe(int index) {
@@ -105,16 +99,16 @@ final class LabelParts {
   /**
    * Compares each class with the rest: its variance within the groups against its whole variance.
    */
-  private Optional<Integer> separatedClass(Collection<List<Integer>> groups) {
+  private Optional<Integer> separatedClass(List<int[]> groups) {
     double[] within = new double[classSizes.length];
-    for (List<Integer> group : groups) {
+    for (int[] group : groups) {
       Multiset<Integer> classes =
-          HashMultiset.create(Lists.transform(group, row -> (int) labels[row]));
+          HashMultiset.create(Lists.transform(Ints.asList(group), row -> (int) labels[row]));
       for (int index : classes.elementSet()) {
         double count = classes.count(index);
         // A value that occurs once predicts nothing, so its row counts as unexplained.
         within[index] +=
-            group.size() == 1 ? 1 : count * (group.size() - count) / (group.size() - 1);
+            group.length == 1 ? 1 : count * (group.length - count) / (group.length - 1);
       }
     }
     double minSize = Math.max(MIN_ROWS, MIN_CLASS_SHARE * labels.length);
@@ -147,19 +141,19 @@ final class LabelParts {
    * Returns whether the labels of the groups, with or without that of the unknown cells, lie in
    * disjoint ranges.
    */
-  private boolean areBins(Map<Double, List<Integer>> groups) {
-    return areDisjoint(groups.values())
-        || (groups.containsKey(Double.NaN)
-            && areDisjoint(Maps.filterKeys(groups, value -> !value.isNaN()).values()));
+  private boolean areBins(List<int[]> groups, double[] cells) {
+    return areDisjoint(groups)
+        || areDisjoint(groups.stream().filter(group -> !Double.isNaN(cells[group[0]])).toList());
   }
 
-  private boolean areDisjoint(Collection<List<Integer>> groups) {
-    if (groups.stream().filter(group -> group.size() >= MIN_ROWS).count() < 2) {
+  private boolean areDisjoint(List<int[]> groups) {
+    if (groups.stream().filter(group -> group.length >= MIN_ROWS).count() < 2) {
       return false;
     }
     List<DoubleSummaryStatistics> ranges =
         groups.stream()
-            .map(group -> group.stream().mapToDouble(row -> quantities[row]).summaryStatistics())
+            .map(group ->
+                IntStream.of(group).mapToDouble(row -> quantities[row]).summaryStatistics())
             .sorted(Comparator.comparingDouble(DoubleSummaryStatistics::getMin))
             .toList();
     return IntStream.range(1, ranges.size())

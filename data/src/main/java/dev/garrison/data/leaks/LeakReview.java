@@ -7,7 +7,10 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.schema.Treatment.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,14 +30,12 @@ public final class LeakReview {
    */
   public record TimeOrder(Optional<String> column, String finding, boolean isTime) {}
 
-  private final List<String> doubts = new ArrayList<>();
-  private final List<TableNote> warnings = new ArrayList<>();
+  private final Notes notes;
+  private final Optional<Method> split;
+  private final Optional<String> splitBy;
 
   /** The columns that have a warning already, or by which the rows are split. */
   private final Set<String> explained = new HashSet<>();
-
-  /** Ends each remedy that gives {@code split-by} a column of groups. */
-  private String replacedByGroups = "";
 
   private boolean partsCopies;
   private boolean repeatsInputs;
@@ -43,8 +44,12 @@ public final class LeakReview {
   private Optional<TimeOrder> timeOrder = Optional.empty();
   private List<String> codes = List.of();
 
-  /** Has found nothing yet. */
-  public LeakReview() {}
+  /** Has found nothing yet, and will tell the notes what it finds. */
+  public LeakReview(Notes notes, Optional<Method> split, Optional<String> splitBy) {
+    this.split = split;
+    this.splitBy = splitBy;
+    this.notes = notes;
+  }
 
   /**
    * Checks that the test rows are independent of the training rows. Comes before {@link
@@ -54,58 +59,62 @@ public final class LeakReview {
    * @param bySeries whether to look for a time that starts anew in each series
    */
   public void checkSplit(
-      RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey, boolean bySeries) {
-    replacedByGroups = TestSplit.inPlaceOfGroups(split.method(), split.column());
-    int[] train = split.division().kept();
-    int[] test = split.division().held();
-    RepeatedRows.in(table).ifPresent(repeats -> checkCopies(table, split, repeats));
-    if (split.isLatest()) {
+      RawTable table,
+      HeldOut division,
+      ImmutableLongArray keys,
+      List<TimeColumn> times,
+      boolean hasKey,
+      boolean bySeries) {
+    int[] train = division.kept();
+    int[] test = division.held();
+    RepeatedRows.in(table).ifPresent(repeats -> checkCopies(repeats, train, test));
+    if (is(Method.LATEST)) {
       times.forEach(time -> explained.add(time.name()));
     } else if (table.size() >= SerialCorrelation.LEAST_ROWS) {
-      checkTime(table, split, times, hasKey, bySeries);
+      checkTime(table, keys, times, hasKey, bySeries);
     }
     if (!hasKey && !partsCopies) {
       GroupColumns.doubt(table)
 
           // Neighbours in time are near copies too
           .or(() -> timeOrder.isPresent() ? Optional.empty() : NearCopies.doubt(table, train, test))
-          .ifPresent(doubt -> doubts.add(doubt + replacedByGroups));
+          .ifPresent(doubt -> notes.doubt(doubt + inPlaceOfSplitForGroups()));
     }
   }
 
-  private void checkCopies(RawTable table, TestSplit split, RepeatedRows repeats) {
-    int[] test = split.division().held();
-    int leaked = repeats.leaked(split.division().kept(), test);
+  private void checkCopies(RepeatedRows repeats, int[] train, int[] test) {
+    int leaked = repeats.leaked(train, test);
     if (leaked > 0) {
       partsCopies = true;
-      doubts.add(
+      notes.doubt(
           "%d of %d rows repeat another row's inputs and label, and %d of the %d test rows are copies of training rows, so the scores are too good; %s"
               .formatted(
                   repeats.count(),
-                  table.size(),
+                  repeats.hashes().length,
                   leaked,
                   test.length,
-                  split.isLatest()
+                  is(Method.LATEST)
                       ? "delete the copies"
                       : "keep copies together with split:inputs"
-                          + TestSplit.inPlaceOf(split.method(), Optional.empty())));
+                          + inPlaceOfSplit(Optional.empty())));
     }
   }
 
   private void checkTime(
-      RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey, boolean bySeries) {
+      RawTable table,
+      ImmutableLongArray keys,
+      List<TimeColumn> times,
+      boolean hasKey,
+      boolean bySeries) {
     long[] units =
-        split.column().isPresent()
-            ? split.keys().toArray()
-            : RepeatedRows.hashes(table, table.inputs());
+        splitBy.isPresent() ? keys.toArray() : RepeatedRows.hashes(table, table.inputs());
     SerialCorrelation labels = new SerialCorrelation(table, row -> units[row]);
     Optional<TimeColumn> usual = TimeColumn.usual(times);
     Optional<TimeColumn> time =
         times.stream()
             .filter(column -> column.ordersRows(times.size() == 1) && labels.along(column))
             .findFirst();
-    Supplier<Boolean> alongFile =
-        Suppliers.memoize(() -> split.column().isEmpty() && labels.alongFile());
+    Supplier<Boolean> alongFile = Suppliers.memoize(() -> splitBy.isEmpty() && labels.alongFile());
     if (time.isEmpty() && bySeries) {
       time = TimeColumn.ofSeries(times, table).filter(_ -> alongFile.get());
     }
@@ -118,24 +127,21 @@ public final class LeakReview {
       advise(
           new TimeOrder(column, finding, true),
           "if the model is to predict later rows, test on the latest ones with split:latest"
-              + column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
-          split);
+              + column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""));
     } else if (!hasKey
-        && !split.method().equals(Optional.of("blocks"))
+        && !is(Method.BLOCKS)
         && times.stream().noneMatch(column -> column.dates() || column.isSorted())
         && alongFile.get()) {
       advise(
           new TimeOrder(
               Optional.empty(), "neighbouring rows have similar inputs and labels", false),
-          "if they form groups, give split-by their column, and otherwise say split:blocks, or if they are in time order, split:latest",
-          split);
+          "if they form groups, give split-by their column, and otherwise say split:blocks, or if they are in time order, split:latest");
     }
   }
 
-  private void advise(TimeOrder order, String remedy, TestSplit split) {
-    String replaced = TestSplit.inPlaceOf(split.method(), split.column());
-    doubts.add(
-        Escape.oneLine(order.finding() + ", so the scores may be too good; " + remedy + replaced));
+  private void advise(TimeOrder order, String remedy) {
+    String replaced = inPlaceOfSplit(splitBy);
+    notes.doubt(order.finding() + ", so the scores may be too good; " + remedy + replaced);
     timeOrder = Optional.of(order);
   }
 
@@ -156,7 +162,7 @@ public final class LeakReview {
     int[] tested = IntStream.range(train.size(), both.size()).toArray();
     int leaked = RepeatedRows.in(both).map(repeats -> repeats.leaked(trained, tested)).orElse(0);
     if (leaked > 0) {
-      doubts.add(
+      notes.doubt(
           "%d of the test file's %d rows repeat a training row's inputs and label, so the scores are too good; delete them from one of the files"
               .formatted(leaked, test.size()));
     }
@@ -169,10 +175,10 @@ public final class LeakReview {
    */
   public void checkColumns(RawTable table, Set<String> keys) {
     explained.addAll(keys);
-    warnings.addAll(LabelLeaks.warnings(table, explained));
+    LabelLeaks.warnings(table, explained).forEach(notes::add);
     NumberedCodes found = NumberedCodes.in(table, explained);
     codes = found.named();
-    found.warnings().forEach(warning -> warnings.add(warning.followedBy(replacedByGroups)));
+    found.warnings().forEach(warning -> notes.add(warning.followedBy(inPlaceOfSplitForGroups())));
   }
 
   /**
@@ -187,28 +193,23 @@ public final class LeakReview {
     if (text.isPresent()) {
       List<int[]> items =
           RepeatedItems.group(table.size(), row -> RepeatedItems.bits(table, row, text.get()));
-      warnings.addAll(RepeatedItems.warnings(table, items));
+      RepeatedItems.warnings(table, items).forEach(notes::add);
     } else if (!groups.isEmpty() && sources.isPresent()) {
       List<int[]> items = RepeatedItems.group(table.size(), groups::get);
       List<TableNote> differing = RepeatedItems.warnings(table, items);
       // One source's visits of a patient are no answers, nor are rows that share no input
       if (RepeatedItems.differsWithin(items, sources.get()::sourceOf)
           && differing.size() < table.inputs().size()) {
-        warnings.addAll(differing);
+        differing.forEach(notes::add);
       }
     } else if (sources.isPresent()) {
       Optional<RawColumn> key = RepeatedItems.key(table, sources.get());
       itemKey = key.map(RawColumn::name);
       key.ifPresent(column ->
-          doubts.add(
+          notes.doubt(
               "%s seems to number items that several sources describe, so a model may be scored on items that it has seen; keep them together with %s%s"
-                  .formatted(column, column.argument("split-by"), replacedByGroups)));
+                  .formatted(column.field(), column.splitBy(), inPlaceOfSplitForGroups())));
     }
-  }
-
-  /** Returns whether the inputs follow a label of whole numbers as they would follow codes. */
-  public static boolean labelActsAsCodes(RawTable table) {
-    return NumberedCodes.inLabel(table);
   }
 
   /** Returns whether rows repeat each other's inputs more often than chance explains. */
@@ -231,16 +232,6 @@ public final class LeakReview {
     return repeatedText;
   }
 
-  /** Why the rows or their split may make the scores too good, each with its remedy. */
-  public List<String> doubts() {
-    return List.copyOf(doubts);
-  }
-
-  /** Returns the findings about single columns. */
-  public List<TableNote> warnings() {
-    return List.copyOf(warnings);
-  }
-
   /** Whether repeated rows are on both sides of the test split, or of a split for validation. */
   public boolean partsCopies() {
     return partsCopies;
@@ -254,5 +245,24 @@ public final class LeakReview {
   /** The columns of numbers that are named like codes, such as {@code store_id}. */
   public List<String> codes() {
     return List.copyOf(codes);
+  }
+
+  /** Ends a remedy that gives {@code split-by} a column of groups. */
+  public String inPlaceOfSplitForGroups() {
+    return is(Method.LATEST) || is(Method.RANDOM) || is(Method.BLOCKS)
+        ? inPlaceOfSplit(splitBy)
+        : "";
+  }
+
+  /** Ends a remedy that replaces the argument {@code split}, and perhaps this column. */
+  private String inPlaceOfSplit(Optional<String> column) {
+    List<String> given = new ArrayList<>();
+    split.ifPresent(method -> given.add("split:" + method.argument()));
+    column.ifPresent(name -> given.add(ReaderArgument.of("split-by", name)));
+    return given.isEmpty() ? "" : ", in place of " + String.join(" and ", given);
+  }
+
+  private boolean is(Method method) {
+    return split.equals(Optional.of(method));
   }
 }

@@ -112,7 +112,7 @@ final class NearCopies {
                 table.inputs().stream()
                     .filter(column -> namesGroups(column, matches))
                     .findFirst()
-                    .map(column -> column.argument("split-by"))
+                    .map(RawColumn::splitBy)
                     .orElse("a column that says which, and split-by:NAME")));
   }
 

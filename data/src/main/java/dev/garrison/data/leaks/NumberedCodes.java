@@ -3,9 +3,9 @@ package dev.garrison.data.leaks;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
-import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.statistics.Dependence;
+import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ import java.util.stream.DoubleStream;
  *     categories
  * @param warnings about those on which the label depends as it does on categories
  */
-record NumberedCodes(List<String> named, List<TableNote> warnings) {
+public record NumberedCodes(List<String> named, List<TableNote> warnings) {
   private static final int MOST_ROWS = 10_000;
   private static final int MOST_COLUMNS = 50;
   private static final int ROWS_PER_CODE = 3;
@@ -42,15 +42,13 @@ record NumberedCodes(List<String> named, List<TableNote> warnings) {
 
   static NumberedCodes in(RawTable table, Set<String> skipped) {
     int[] rows = table.spread(MOST_ROWS);
-    double[] labels = table.values(table.label(), rows);
-    Dependence label =
-        new Dependence(rows.length, k -> labels[k], table.label().isCategory(), rows.length);
+    Dependence label = table.dependence(table.label(), rows);
     List<String> named = new ArrayList<>();
     List<TableNote> warnings = new ArrayList<>();
     int examined = 0;
     for (RawColumn column : table.inputs()) {
       if (!column.isNumber()
-          || column.origin() != RawColumn.Origin.GUESS
+          || !column.field().isGuessed()
           || skipped.contains(column.name())
           || (examined >= MOST_COLUMNS && !column.namedAsCode())) {
         continue;
@@ -67,30 +65,25 @@ record NumberedCodes(List<String> named, List<TableNote> warnings) {
       }
       if (commonValues(values) >= LEAST_VALUES && actAsCategories(values, codes, label)) {
         warnings.add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                column.name(),
-                "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s",
-                column,
-                codes.length,
-                column.listedIn("category"),
-                column.argument("split-by")));
+            column
+                .field()
+                .warning(
+                    "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s",
+                    codes.length, column.field().argument(Kind.CATEGORY), column.splitBy()));
       }
     }
     return new NumberedCodes(named, warnings);
   }
 
-  /** Judges the label by the input that it tells most about. */
-  static boolean inLabel(RawTable table) {
+  /** Returns whether a label acts as codes, judged by the input that it tells most about. */
+  public static boolean inLabel(RawTable table) {
     int[] rows = table.spread(MOST_ROWS);
     double[] values = table.values(table.label(), rows);
     Optional<Dependence> closest = Optional.empty();
     double most = 0;
     for (RawColumn column : Iterables.limit(table.inputs(), MOST_COLUMNS)) {
-      double[] cells = table.values(column, rows);
-      Dependence input =
-          new Dependence(rows.length, k -> cells[k], column.isCategory(), rows.length);
-      double effect = column.type() == RawColumn.Type.TEXT ? 0 : input.onCategories(k -> values[k]);
+      Dependence input = table.dependence(column, rows);
+      double effect = column.field().kind() == Kind.TEXT ? 0 : input.onCategories(k -> values[k]);
       if (effect > most) {
         most = effect;
         closest = Optional.of(input);

@@ -1,6 +1,7 @@
 package dev.garrison.data.leaks;
 
 import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.data.statistics.Dependence;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,5 +37,10 @@ public record RawTable(
   int[] spread(int most) {
     int count = Math.min(size(), most);
     return IntStream.range(0, count).map(k -> (int) ((long) k * size() / count)).toArray();
+  }
+
+  /** Returns how much of a column's variation in some rows another column explains. */
+  Dependence dependence(RawColumn column, int[] some) {
+    return Dependence.of(values(column, some), column.isCategory());
   }
 }

@@ -1,13 +1,13 @@
 package dev.garrison.data.leaks;
 
-import com.google.common.primitives.Ints;
-import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.statistics.Indices;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.experiments.RowSources;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -23,7 +23,7 @@ final class RepeatedItems {
   /** Returns the first column of text whose cells repeat in many rows. */
   static Optional<RawColumn> text(RawTable table) {
     return table.inputs().stream()
-        .filter(column -> column.type() == RawColumn.Type.TEXT && repeats(table, column))
+        .filter(column -> column.field().kind() == Kind.TEXT && repeats(table, column))
         .findFirst();
   }
 
@@ -48,11 +48,7 @@ final class RepeatedItems {
   }
 
   private static boolean repeats(RawTable table, RawColumn column) {
-    double[] values =
-        IntStream.range(0, table.size())
-            .mapToDouble(row -> table.value(row, column))
-            .filter(Double::isFinite)
-            .toArray();
+    double[] values = Fields.present(table.rows(), column.index());
     long distinct = DoubleStream.of(values).distinct().count();
     return distinct >= MIN_VALUES
         && (double) (values.length - distinct) >= MIN_REPEATED_SHARE * table.size();
@@ -60,14 +56,7 @@ final class RepeatedItems {
 
   /** Returns the rows of each item that has several. */
   static List<int[]> group(int size, IntToLongFunction item) {
-    return IntStream.range(0, size)
-        .boxed()
-        .collect(Collectors.groupingBy(item::applyAsLong))
-        .values()
-        .stream()
-        .filter(rows -> rows.size() > 1)
-        .map(Ints::toArray)
-        .toList();
+    return Indices.grouped(size, item).stream().filter(rows -> rows.length > 1).toList();
   }
 
   /** Returns whether a value differs between the rows of most items. */
@@ -83,13 +72,11 @@ final class RepeatedItems {
   static List<TableNote> warnings(RawTable table, List<int[]> items) {
     return table.inputs().stream()
         .filter(column -> differsWithin(items, row -> bits(table, row, column)))
-        .map(column ->
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                column.name(),
+        .map(RawColumn::field)
+        .map(field ->
+            field.warning(
                 "%s differs between the rows of one item; if it describes the answer or the rater, new items will lack it, so say %s",
-                column,
-                column.listedIn("drop")))
+                field.argument(Kind.DROP)))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.data.leaks;
 
 import dev.garrison.core.Seed;
 import dev.garrison.data.statistics.Draws;
+import dev.garrison.data.statistics.Indices;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -95,7 +96,7 @@ final class SerialCorrelation {
     // A file may be sorted by its label within each day
     int[] shuffled = IntStream.range(0, rows.length).filter(k -> !Double.isNaN(times[k])).toArray();
     Draws.shuffle(shuffled, new Seed(0).random());
-    int[] order = sorted(shuffled, times);
+    int[] order = Indices.sorted(IntStream.of(shuffled), k -> times[k]);
     return areAlike(residuals, order, together)
         || table.inputs().stream()
             .filter(input -> input.isCategory() || input.namedAsCode())
@@ -103,15 +104,9 @@ final class SerialCorrelation {
             .filter(entities -> ROWS_PER_ENTITY * Series.distinct(entities).length <= rows.length)
             .sorted(Comparator.comparingInt(entities -> -Series.distinct(entities).length))
             .limit(MOST_ENTITY_COLUMNS)
-            .anyMatch(entities -> areAlike(residuals, sorted(order, entities), entities));
-  }
-
-  private static int[] sorted(int[] order, double[] by) {
-    return IntStream.of(order)
-        .boxed()
-        .sorted(Comparator.comparingDouble(k -> by[k]))
-        .mapToInt(k -> k)
-        .toArray();
+            .anyMatch(entities ->
+                areAlike(
+                    residuals, Indices.sorted(IntStream.of(order), k -> entities[k]), entities));
   }
 
   /** Each row's hour of the week, or of the day, as far as the table is long enough for that. */

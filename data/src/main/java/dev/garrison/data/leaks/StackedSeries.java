@@ -45,7 +45,7 @@ public final class StackedSeries {
     }
     for (RawColumn input : table.inputs()) {
       if (input.isCategory()) {
-        groupings.add(found.grouping(input.toString(), row -> table.value(row, input)));
+        groupings.add(found.grouping(input.field().toString(), row -> table.value(row, input)));
       }
     }
     // A region comes before its shops

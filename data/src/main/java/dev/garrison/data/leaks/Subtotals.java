@@ -99,7 +99,7 @@ public final class Subtotals {
     String subject = lines.size() == 1 ? "line %s holds" : "lines %s hold";
     return subject.formatted(Phrases.firstFew(lines, LISTED, String::valueOf))
         + " the sums of other rows, as in "
-        + column;
+        + column.field();
   }
 
   /** The rows that have a word for a total. */

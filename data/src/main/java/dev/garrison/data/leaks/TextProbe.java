@@ -1,6 +1,7 @@
 package dev.garrison.data.leaks;
 
 import com.google.common.primitives.Doubles;
+import dev.garrison.data.sources.Ridge;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.sparse.TextHashing;
 import java.util.ArrayList;
@@ -81,9 +82,9 @@ final class TextProbe {
       for (Example example : examples) {
         double[] residuals = residuals(example);
         SparseCell words = example.words();
-        addScaled(biases, -rate, residuals);
+        Ridge.addScaled(biases, residuals, -rate);
         for (int k = 0; k < words.indices().length; k++) {
-          addScaled(weights(words.indices()[k]), -rate * words.values()[k], residuals);
+          Ridge.addScaled(weights(words.indices()[k]), residuals, -rate * words.values()[k]);
         }
       }
     }
@@ -111,18 +112,12 @@ final class TextProbe {
   private double[] outputs(SparseCell words) {
     double[] outputs = biases.clone();
     for (int k = 0; k < words.indices().length; k++) {
-      addScaled(outputs, words.values()[k], weights(words.indices()[k]));
+      Ridge.addScaled(outputs, weights(words.indices()[k]), words.values()[k]);
     }
     return outputs;
   }
 
   private double[] weights(int bucket) {
     return weightsByBucket.computeIfAbsent(bucket, unused -> new double[biases.length]);
-  }
-
-  private static void addScaled(double[] sum, double factor, double[] values) {
-    for (int k = 0; k < sum.length; k++) {
-      sum[k] += factor * values[k];
-    }
   }
 }

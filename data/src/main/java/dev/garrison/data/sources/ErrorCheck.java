@@ -3,6 +3,7 @@ package dev.garrison.data.sources;
 import com.google.common.math.Stats;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.statistics.Indices;
 import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
@@ -12,9 +13,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.LongFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -29,7 +30,7 @@ final class ErrorCheck {
   @SuppressWarnings("ArrayRecordComponent")
   record Jump(int[] rows, String where, double strength) {}
 
-  private record Order(IntToDoubleFunction key, IntFunction<String> place) {}
+  private record Order(IntToDoubleFunction key, LongFunction<String> place) {}
 
   private final int[][] rows;
   private final double[] losses;
@@ -53,19 +54,15 @@ final class ErrorCheck {
     usual = Spread.of(voters, own -> new Spread.Estimate(own.mean(), error(own.count())));
     IntToDoubleFunction line =
         row -> data.source(row).map(Longs::tryParse).orElse((long) row).doubleValue();
-    orders.add(new Order(line, row -> "line " + (long) line.applyAsDouble(row)));
+    orders.add(new Order(line, number -> "line " + number));
     List<Column> columns = NumericColumns.columns(data);
     for (int k = 0; k < columns.size(); k++) {
       int cell = k;
       if (columns.get(k) instanceof Column.Numeric column && column.date()) {
         IntToDoubleFunction day = row -> data.cells(row).orElseThrow()[cell];
-        orders.add(
-            new Order(
-                day,
-                row ->
-                    Escape.quoted(column.name())
-                        + " "
-                        + LocalDate.ofEpochDay((long) Math.floor(day.applyAsDouble(row)))));
+        LongFunction<String> place =
+            days -> Escape.quoted(column.name()) + " " + LocalDate.ofEpochDay(days);
+        orders.add(new Order(day, place));
       }
     }
   }
@@ -97,13 +94,9 @@ final class ErrorCheck {
   }
 
   private Optional<Jump> jump(int[] own, Order order) {
-    int[] sorted =
-        IntStream.of(own)
-            .filter(row -> !Double.isNaN(order.key().applyAsDouble(row)))
-            .boxed()
-            .sorted(Comparator.comparingDouble(order.key()::applyAsDouble))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    IntStream known =
+        IntStream.of(own).filter(row -> !Double.isNaN(order.key().applyAsDouble(row)));
+    int[] sorted = Indices.sorted(known, order.key());
     int n = sorted.length;
     double[] sums = new double[n + 1];
     for (int k = 0; k < n; k++) {
@@ -125,7 +118,8 @@ final class ErrorCheck {
     if (split > 0
         && Math.max(before, after) > 2 * Math.min(before, after)
         && strength > Spread.threshold((double) rows.length * n)) {
-      String place = order.place().apply(sorted[split]);
+      String place =
+          order.place().apply((long) Math.floor(order.key().applyAsDouble(sorted[split])));
       return Optional.of(
           new Jump(worse, after > before ? "from " + place + " on" : "before " + place, strength));
     }

@@ -2,9 +2,9 @@ package dev.garrison.data.sources;
 
 import com.google.common.base.Suppliers;
 import com.google.common.math.Stats;
+import dev.garrison.data.statistics.Indices;
 import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
-import java.util.Comparator;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -35,14 +35,9 @@ final class OwnPatterns {
     this.rows = rows;
     this.judge = judge;
     this.rare = rare;
-    int[] large =
-        IntStream.range(0, rows.length)
-            .filter(
-                source -> trusted.test(source) && rows[source].length >= AgreementCheck.MIN_ROWS)
-            .boxed()
-            .sorted(Comparator.comparingDouble(source -> error(source, 0)))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    IntPredicate judged = source -> rows[source].length >= AgreementCheck.MIN_ROWS;
+    IntStream candidates = IntStream.range(0, rows.length).filter(trusted.and(judged));
+    int[] large = Indices.sorted(candidates, source -> error(source, 0));
     // Evenly spaced ranks have about the same median as all
     int count = Math.min(MAX_VOTERS, large.length);
     voters =

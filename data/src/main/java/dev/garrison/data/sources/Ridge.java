@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Holds the sums from which a ridge regression follows. The sums of several parts of a table add
  * up, so one pass over the rows serves all folds and penalties. Not thread-safe.
  */
-final class Ridge {
+public final class Ridge {
   /** The lower triangle of XᵀWX. */
   private final double[][] gram;
 
@@ -102,7 +102,7 @@ final class Ridge {
     return mean;
   }
 
-  static void addScaled(double[] sum, double[] values, double factor) {
+  public static void addScaled(double[] sum, double[] values, double factor) {
     for (int k = 0; k < sum.length; k++) {
       sum[k] += factor * values[k];
     }

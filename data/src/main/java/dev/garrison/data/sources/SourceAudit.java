@@ -3,17 +3,18 @@ package dev.garrison.data.sources;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
+import dev.garrison.data.statistics.Indices;
 import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -122,20 +123,15 @@ public final class SourceAudit {
    * and good sources cancel out, the correlation with what is left can have any value.
    */
   private static BitSet contrary(List<LabelStatistics> labels, BitSet known) {
-    List<Integer> ranked =
-        IntStream.range(0, labels.size())
-            .filter(source ->
-                !known.get(source) && labels.get(source).rows() >= AgreementCheck.MIN_ROWS)
-            .boxed()
-            .sorted(Comparator.comparingDouble(source -> labels.get(source).covariance()))
-            .toList();
-    double typical =
-        Medians.of(ranked.stream().mapToDouble(source -> labels.get(source).covariance()));
+    IntToDoubleFunction covariance = source -> labels.get(source).covariance();
+    IntPredicate judged =
+        source -> !known.get(source) && labels.get(source).rows() >= AgreementCheck.MIN_ROWS;
+    int[] ranked = Indices.sorted(IntStream.range(0, labels.size()).filter(judged), covariance);
+    double typical = Medians.of(IntStream.of(ranked).mapToDouble(covariance));
     BitSet contrary = new BitSet();
-    ranked.stream()
-        .limit(Math.max(0, ranked.size() - 1) / 2)
-        .filter(source -> labels.get(source).covariance() < typical / 2)
-        .forEach(contrary::set);
+    for (int k = 0; k < (ranked.length - 1) / 2; k++) {
+      contrary.set(ranked[k], covariance.applyAsDouble(ranked[k]) < typical / 2);
+    }
     return contrary;
   }
 

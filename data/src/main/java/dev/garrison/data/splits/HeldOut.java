@@ -5,17 +5,15 @@ import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import dev.garrison.data.sources.SourcePacking;
 import dev.garrison.data.statistics.Draws;
+import dev.garrison.data.statistics.Indices;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -138,18 +136,15 @@ public final class HeldOut {
    * both parts, and a class of one is kept.
    */
   public static HeldOut perClass(int[] classes, long[] keys, double share) {
-    Map<Integer, List<Integer>> members =
-        IntStream.range(0, classes.length)
-            .boxed()
-            .sorted(Comparator.comparingLong(index -> keys[index]))
-            .collect(Collectors.groupingBy(index -> classes[index]));
-    return new HeldOut(
-        classes.length,
-        members.values().stream()
-            .flatMap(all ->
-                all.stream()
-                    .limit(Math.min(all.size() - 1, Math.max(1, Math.round(share * all.size())))))
-            .mapToInt(index -> index));
+    IntStream.Builder held = IntStream.builder();
+    for (int[] all : Indices.grouped(classes.length, index -> classes[index])) {
+      long count = Math.min(all.length - 1, Math.max(1, Math.round(share * all.length)));
+      Ints.asList(all).stream()
+          .sorted(Comparator.comparingLong(index -> keys[index]))
+          .limit(count)
+          .forEach(held::add);
+    }
+    return new HeldOut(classes.length, held.build());
   }
 
   /** The indices of the training examples, ascending. */

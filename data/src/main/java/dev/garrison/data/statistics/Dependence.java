@@ -31,6 +31,11 @@ public final class Dependence {
     ranks = ranks(label);
   }
 
+  /** Looks at all of these labels. */
+  public static Dependence of(double[] labels, boolean classes) {
+    return new Dependence(labels.length, k -> labels[k], classes, labels.length);
+  }
+
   /** Returns the rows that it looks at. */
   public int[] rows() {
     return rows.clone();

@@ -11,6 +11,7 @@ import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.inference.SchemaFit;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.Kind;
@@ -105,12 +106,11 @@ final class Cleaning {
     return this;
   }
 
-  /** Treats the placeholders. One that is gone may reveal the next, as -9999 hides -999. */
-  Cleaning ofPlaceholders(TableInputs.Missing missing) {
-    return ofPlaceholders(missing, UnaryOperator.identity());
-  }
-
-  /** The same, but only warns of those that a vote does not return. */
+  /**
+   * Treats the placeholders. One that is gone may reveal the next, as -9999 hides -999.
+   *
+   * @param vote confirms some of them; the others only get a warning
+   */
   Cleaning ofPlaceholders(
       TableInputs.Missing missing, UnaryOperator<List<Placeholders.Found>> vote) {
     Set<Integer> listed =
@@ -202,7 +202,7 @@ final class Cleaning {
   }
 
   private void setApart(Field field, List<Double> values, String evidence) {
-    field.addPlaceholders(values);
+    field.placeholders().addAll(values);
     placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
     blanked.add(field);
     untold.put(field, evidence);
@@ -215,17 +215,14 @@ final class Cleaning {
   private Cleaning tell(Harm harm) {
     for (Field field : untold.keySet()) {
       String template =
-          canMark(field)
-              ? "%s, so it gets a mark of its own; %s keeps it"
-              : "%s, so it counts as missing; %s keeps it";
+          "%s, so it "
+              + (canMark(field) ? "gets a mark of its own" : "counts as missing")
+              + "; %s keeps it";
+      String evidence = String.join(", and beside that, ", untold.get(field));
       file.notes()
           .add(
               TableNote.ofColumn(
-                  harm,
-                  field.name(),
-                  template,
-                  String.join(", and beside that, ", untold.get(field)),
-                  field.argument(field.kind())));
+                  harm, field.name(), template, evidence, field.argument(field.kind())));
     }
     untold.clear();
     return this;
@@ -272,8 +269,8 @@ final class Cleaning {
       if (column >= 0
           && !canMark(field)
           && rows.size() - rows.present(column).length >= Inference.MARKED_FROM
-          && file.names().find(field.mark().name()).isEmpty()) {
-        put(field.mark(), raw -> Double.isNaN(raw[column]) ? 0 : Double.NaN);
+          && file.names().find(field.mark(List.of()).name()).isEmpty()) {
+        put(field.mark(List.of()), raw -> Double.isNaN(raw[column]) ? 0 : Double.NaN);
       }
     }
     return this;
@@ -284,6 +281,10 @@ final class Cleaning {
     int[] before = kept;
     kept = IntStream.of(others).map(row -> before[row]).toArray();
     rows = rows.only(others);
+  }
+
+  TableFile file() {
+    return file;
   }
 
   Fields fields() {
@@ -309,5 +310,11 @@ final class Cleaning {
         keepsTotals,
         options.split().map(Treatment.Method::argument),
         options.splitBy());
+  }
+
+  /** Prepares to learn a schema from some of the {@link #rows}. */
+  SchemaFit fit(Rows train, boolean dropsConstants) {
+    return new SchemaFit(
+        file, fields, request, train.values(), train.sources(), rows.values(), dropsConstants);
   }
 }

@@ -35,6 +35,7 @@ final class ColumnMisfits {
 
   /** Adds the findings about the labelled rows of one file. */
   void add(Schema schema, SchemaAnnotations annotations, Fields fields, Rows rows, Notes notes) {
+    fields.compareUnits(annotations);
     InputDrift drift = drift(schema, annotations, true);
     rows.values().forEach(drift::add);
     Map<String, String> scales = drift.farOff();
@@ -69,8 +70,8 @@ final class ColumnMisfits {
     if (request.scale() && !unscaled.isEmpty()) {
       new Notes(request.file())
           .warn(
-              "the schema does not scale the large numbers in %s, which may spoil the training; give them a mean and a deviation there, as garrison site merge does, or say scale:false"
-                  .formatted(Notes.some(List.copyOf(unscaled))));
+              "the schema does not scale the large numbers in %s, which may spoil the training; give them a mean and a deviation there, as garrison site merge does, or say scale:false",
+              Notes.some(List.copyOf(unscaled)));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Doubles;
@@ -98,20 +99,15 @@ final class EncodedRows implements Dataset {
     TableInputs table = (TableInputs) schema.inputs();
     int position = table.columns().indexOf(column);
     int cell = table.textColumns().indexOf(column);
-    Rows narrow =
-        new Rows(
-            rows.stream()
-                .map(row -> Doubles.toArray(without(Doubles.asList(row), position)))
-                .toList(),
-            examples.lines(),
-            examples.keys(),
-            examples.times(),
-            examples.sources(),
-            examples.sparse().stream()
-                .<List<SparseCell>>map(cells -> cell < 0 ? cells : without(cells, cell))
-                .toList());
+    List<double[]> values =
+        rows.stream().map(row -> Doubles.toArray(without(Doubles.asList(row), position))).toList();
+    List<List<SparseCell>> sparse =
+        cell < 0
+            ? examples.sparse()
+            : List.copyOf(Lists.transform(examples.sparse(), cells -> without(cells, cell)));
     TableInputs inputs = table.withColumns(without(table.columns(), position));
-    return new EncodedRows(narrow, new Schema(inputs, label), annotations, findings);
+    return new EncodedRows(
+        examples.with(values, sparse), new Schema(inputs, label), annotations, findings);
   }
 
   private static <T> ImmutableList<T> without(List<T> list, int index) {
@@ -121,13 +117,7 @@ final class EncodedRows implements Dataset {
 
   /** Returns the rows' lines, keys and sources, which take little memory. */
   Rows withoutValues() {
-    return new Rows(
-        List.of(),
-        examples.lines(),
-        examples.keys(),
-        examples.times(),
-        examples.sources(),
-        List.of());
+    return examples.with(List.of(), List.of());
   }
 
   TableFindings findings() {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.tables.reading.Dates;
+import dev.garrison.data.tables.reading.FileColumn;
 import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.Numbers;
 import dev.garrison.data.tables.reading.Row;
@@ -66,7 +67,7 @@ final class ExportWarnings {
         "set the type before you export");
     warn(
         warnings,
-        column -> file.isDuration(column.position),
+        column -> file.isDuration(column.position()),
         "durations are stored in a unit that one row can change for all",
         "export them as numbers, such as seconds");
     warn(
@@ -116,8 +117,8 @@ final class ExportWarnings {
   }
 
   /** What one column's cells show. */
-  private final class Cells {
-    private final int position;
+  private final class Cells extends FileColumn {
+
     private final BitSet ones = new BitSet();
     private boolean binary = true;
     private boolean hasWord;
@@ -131,11 +132,7 @@ final class ExportWarnings {
     private int intervals;
 
     Cells(int position) {
-      this.position = position;
-    }
-
-    String name() {
-      return file.names().get(position);
+      super(ExportWarnings.this.file, position);
     }
 
     void add(Row row) {

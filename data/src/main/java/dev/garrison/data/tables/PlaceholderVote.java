@@ -1,15 +1,16 @@
 package dev.garrison.data.tables;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
-import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.Vocabulary;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Confirms the placeholders that more than f shards write, so that no f can add one to a schema. It
@@ -32,22 +33,17 @@ record PlaceholderVote(List<Path> files, Function<Path, TableFile> opener, int f
     return candidates.stream().filter(found -> votes.count(found) > f).toList();
   }
 
-  private List<Placeholders.Found> writtenIn(Path path, List<Placeholders.Found> candidates) {
-    Map<Placeholders.Found, Vocabulary> unseen = new HashMap<>();
-    candidates.forEach(found -> unseen.put(found, new Vocabulary(List.of(found.listed()), false)));
+  private Set<Placeholders.Found> writtenIn(Path path, List<Placeholders.Found> candidates) {
+    Map<Placeholders.Found, Vocabulary> cells =
+        Maps.toMap(candidates, found -> new Vocabulary(List.of(found.listed()), false));
     try (TableFile file = opener.apply(path)) {
-      for (Row row = file.next(); row != null && !unseen.isEmpty(); row = file.next()) {
-        strikeOff(unseen, row);
-      }
+      return file.rows()
+          .flatMap(row ->
+              candidates.stream()
+                  .filter(found -> cells.get(found).find(found.field().cell(row)) >= 0))
+          .distinct()
+          .limit(candidates.size())
+          .collect(Collectors.toSet());
     }
-    return candidates.stream().filter(found -> !unseen.containsKey(found)).toList();
-  }
-
-  private static void strikeOff(Map<Placeholders.Found, Vocabulary> unseen, Row row) {
-    unseen
-        .entrySet()
-        .removeIf(entry ->
-            entry.getValue().find(row.cell(entry.getKey().field().position()))
-                != Vocabulary.UNKNOWN);
   }
 }

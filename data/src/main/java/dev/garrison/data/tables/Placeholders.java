@@ -30,7 +30,6 @@ final class Placeholders {
   /**
    * A placeholder in one column.
    *
-   * @param count of its rows
    * @param sources of its rows
    * @param listed as {@code missing-values} would list it
    * @param evidence a clause that names the column, the cell and the other cells' range
@@ -39,7 +38,6 @@ final class Placeholders {
   record Found(
       Field field,
       double value,
-      int count,
       List<String> sources,
       String listed,
       String evidence,
@@ -135,14 +133,7 @@ final class Placeholders {
                 sources.contains("") ? "" : ", from " + Notes.sources(sources),
                 field.show(others.getMin()),
                 field.show(others.getMax()));
-    return Optional.of(
-        new Found(
-            field,
-            extreme,
-            count,
-            sources,
-            listed,
-            evidence,
-            usual && (date || extreme < 0 || listed.startsWith("-"))));
+    boolean isCode = usual && (date || extreme < 0 || listed.startsWith("-"));
+    return Optional.of(new Found(field, extreme, sources, listed, evidence, isCode));
   }
 }

@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import com.google.common.math.StatsAccumulator;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.drift.InputDrift;
-import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.tables.reading.ColumnNames;
@@ -110,11 +109,8 @@ final class PredictionAdvice {
       if ((differs || (far && own.count() >= MIN_REFUSED_ROWS))
           && !accepted.contains(ColumnNames.key(field.name()))) {
         problems.add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                field.name(),
+            field.warning(
                 "%s: %s; convert it, or add --table %s if the cells are right",
-                field,
                 differs ? ValueParser.unitsDiffer(found, expected) : farOff.get(field.name()),
                 ListArgument.of("accept", field.name())));
       }

@@ -2,13 +2,12 @@ package dev.garrison.data.tables;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.ListArgument;
-import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.tables.reading.ColumnNames;
 import dev.garrison.data.tables.reading.Convention;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.FileColumn;
 import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.data.tables.reading.Layout;
 import dev.garrison.data.tables.reading.Notes;
@@ -74,20 +73,18 @@ final class PrivateColumns {
   void checkUse(Fields fields) {
     for (Field field : fields.all()) {
       if (dropped.contains(field.position())) {
-        throw file.notes()
-            .refusal(
-                field
-                    + ": drop contradicts the schema; leave the argument out, or edit the schema");
+        throw field.refusal(
+            "%s: drop contradicts the schema; leave the argument out, or edit the schema");
       }
     }
     List<Survey> columns = surveys(Optional.empty());
-    int rows = read(columns, row -> {});
+    file.wholeRows().forEach(row -> columns.forEach(column -> column.add(row)));
     findUnclearMarks(columns, Optional.empty());
     for (Survey column : columns) {
-      if (fields.uses(column.position)) {
+      if (fields.uses(column.position())) {
         column.refuseUnclearMarks();
-        if (!column.isMeasurement(rows)) {
-          checkName(column.position);
+        if (!column.isMeasurement()) {
+          column.checkName();
         }
       }
     }
@@ -98,23 +95,6 @@ final class PrivateColumns {
         .filter(k -> !dropped.contains(k) && (own.isEmpty() || own.get().uses(k)))
         .mapToObj(Survey::new)
         .toList();
-  }
-
-  private boolean isSuspect(int position) {
-    return !declared.contains(position) && file.apparentName(position).matches(INDEX_OR_KEY);
-  }
-
-  private void checkName(int position) {
-    if (isSuspect(position)) {
-      String name = file.names().get(position);
-      throw file.notes()
-          .refusal(
-              "column %s: the schema uses it, but the privacy budget does not cover row numbers, which one row can all change; take it out of the schema, or say %s or %s if it holds something else"
-                  .formatted(
-                      name,
-                      ReaderArgument.of("number", name),
-                      ReaderArgument.of("category", name)));
-    }
   }
 
   /** Refuses a split by row numbers. */
@@ -145,32 +125,18 @@ final class PrivateColumns {
               file.headerLine()));
     }
     ExportWarnings export =
-        new ExportWarnings(file, columns.stream().map(column -> column.position).toList());
-    int rows = read(columns, export::add);
+        new ExportWarnings(file, columns.stream().map(Survey::position).toList());
+    Consumer<Row> observer = row -> columns.forEach(column -> column.add(row));
+    file.wholeRows().forEach(observer.andThen(export::add));
     export.tell(warnings);
     findUnclearMarks(columns, own);
     for (Survey column : columns) {
       if (own.isPresent()) {
         column.refuseUnclearMarks();
       }
-      column.warnOfMarks(mayBeNumber(column.position, own), warnings);
-      column.checkCounting(rows, own.isPresent(), warnings);
+      column.warnOfMarks(mayBeNumber(column.position(), own), warnings);
+      column.checkCounting(own.isPresent(), warnings);
     }
-  }
-
-  /** Returns the number of rows. */
-  private int read(List<Survey> columns, Consumer<Row> observer) {
-    int rows = 0;
-    for (Row row = file.next(); row != null; row = file.next()) {
-      if (row.width() == file.names().size()) {
-        rows++;
-        observer.accept(row);
-        for (Survey column : columns) {
-          column.add(row);
-        }
-      }
-    }
-    return rows;
   }
 
   private static boolean mayBeNumber(int position, Optional<Fields> own) {
@@ -182,7 +148,7 @@ final class PrivateColumns {
   /** A cell like 1,5 has only one value, but a column of them puts any 1,234 in doubt. */
   private void findUnclearMarks(List<Survey> columns, Optional<Fields> own) {
     List<Survey> numeric =
-        columns.stream().filter(column -> mayBeNumber(column.position, own)).toList();
+        columns.stream().filter(column -> mayBeNumber(column.position(), own)).toList();
     // Between commas, a quoted 1,2 is more likely a list
     boolean elsewhere = file.separator() != ',' && numeric.stream().anyMatch(Survey::hasCommas);
     for (Survey column : numeric) {
@@ -194,14 +160,14 @@ final class PrivateColumns {
   }
 
   /** What the cells of one column show. */
-  private final class Survey {
+  private final class Survey extends FileColumn {
     private static final int LARGEST_NUMBER = 1 << 22;
 
-    private final int position;
     private final BitSet wholeNumbers = new BitSet();
     private boolean hasWord;
     private boolean misread;
     private double previous = Double.NaN;
+    private int rows;
     private int rises;
     private int repeats;
     private int numbers;
@@ -212,10 +178,11 @@ final class PrivateColumns {
     private int unclearCommas;
 
     Survey(int position) {
-      this.position = position;
+      super(PrivateColumns.this.file, position);
     }
 
     void add(Row row) {
+      rows++;
       double stored = row.stored(position);
       Readings cell = Double.isNaN(stored) ? Numbers.read(row.cell(position)) : Readings.of(stored);
       if (cell.any() >= 0 && cell.any() < LARGEST_NUMBER && cell.any() == Math.rint(cell.any())) {
@@ -239,14 +206,14 @@ final class PrivateColumns {
     }
 
     /** Row numbers also repeat where tables were joined end to end, but then mostly rise. */
-    boolean isMeasurement(int rows) {
+    boolean isMeasurement() {
       return fractions > Math.max(1, rows / 10)
           || (file.apparentName(position).matches(INDEX_OR_SCORE)
               && 2 * repeats >= rows
-              && !mostlyRises(rows));
+              && !mostlyRises());
     }
 
-    private boolean mostlyRises(int rows) {
+    private boolean mostlyRises() {
       return rises > 0.75 * rows;
     }
 
@@ -256,28 +223,33 @@ final class PrivateColumns {
           && commas > Math.max(1, points + unclearCommas / 20);
     }
 
+    private boolean isSuspect() {
+      return !declared.contains(position) && file.apparentName(position).matches(INDEX_OR_KEY);
+    }
+
+    void checkName() {
+      if (isSuspect()) {
+        throw refusal(
+            "%s: the schema uses it, but the privacy budget does not cover row numbers, which one row can all change; take it out of the schema, or say %s or %s if it holds something else",
+            argument(Kind.NUMBER), argument(Kind.CATEGORY));
+      }
+    }
+
     private TableNote aboutCommas() {
-      String name = file.names().get(position);
-      return TableNote.ofColumn(
-          Harm.PRIVACY,
-          name,
-          "column %s: seems to have decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else",
-          name,
-          ListArgument.of("drop", name));
+      return privacyWarning(
+          "%s: seems to have decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else",
+          argument(Kind.DROP));
     }
 
     private Optional<TableNote> unclearMarks() {
-      String name = file.names().get(position);
+
       if (file.format().decimal() == Notation.Decimal.COMMA
           && unclearPoints > 0
           && points > (hasWord ? 0 : Math.max(1, commas))) {
         return Optional.of(
-            TableNote.ofColumn(
-                Harm.PRIVACY,
-                name,
-                "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s",
-                name,
-                ListArgument.of("drop", name)));
+            privacyWarning(
+                "%s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s",
+                argument(Kind.DROP)));
       }
       return misread ? Optional.of(aboutCommas()) : Optional.empty();
     }
@@ -290,44 +262,39 @@ final class PrivateColumns {
 
     void warnOfMarks(boolean mayBeNumber, Notes warnings) {
       boolean comma = file.format().decimal() == Notation.Decimal.COMMA;
-      String name = file.names().get(position);
+
+      String until = " (until then, a schema that uses it is refused, which the server sees)";
       if (unclearMarks().isPresent()) {
-        warnings.add(
-            unclearMarks()
-                .get()
-                .followedBy(
-                    " (until then, a schema that uses it is refused, which the server sees)"));
+        warnings.add(unclearMarks().get().followedBy(until));
       } else if (mayBeNumber && hasCommas()) {
         warnings.add(aboutCommas());
       } else if (comma ? unclearPoints > commas : unclearCommas > points) {
-        warnings.warnOfPrivacy(
-            name,
-            "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names",
-            name,
-            comma ? "1.234" : "1,234");
+        warnings.add(
+            privacyWarning(
+                "%s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names",
+                comma ? "1.234" : "1,234"));
       }
     }
 
-    void checkCounting(int rows, boolean used, Notes warnings) {
+    void checkCounting(boolean used, Notes warnings) {
       int distinct = wholeNumbers.cardinality();
       if (used && rows >= FEWEST_ROWS && 2 * distinct > rows) {
-        checkName(position);
+        checkName();
       }
       boolean counts =
           distinct >= Math.max(FEWEST_ROWS, 0.9 * rows)
               && wholeNumbers.length() - wholeNumbers.nextSetBit(0) <= 1.1 * rows;
       // A filter leaves gaps, and joined tables start again
-      counts |= distinct >= FEWEST_ROWS && fractions == 0 && mostlyRises(rows);
-      boolean admitted = used || isMeasurement(rows);
-      if (isSuspect(position)
+      counts |= distinct >= FEWEST_ROWS && fractions == 0 && mostlyRises();
+      boolean admitted = used || isMeasurement();
+      if (isSuspect()
           ? admitted && fractions <= rows / 10
           : counts && !declared.contains(position)) {
-        String name = file.names().get(position);
-        warnings.warnOfPrivacy(
-            name,
-            "column %s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out",
-            name,
-            ListArgument.of("drop", name));
+
+        warnings.add(
+            privacyWarning(
+                "%s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out",
+                argument(Kind.DROP)));
       }
     }
   }

@@ -77,7 +77,7 @@ final class PrivateRows {
     this.fields = fields;
     TableInputs inputs = Matching.table(schema, file.notes());
     fields.parsers().forEach(ValueParser::allowMixedUnits);
-    reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
+    reader = new RawRows(file, fields, inputs.missing());
     encoder = new RowEncoder(Set.of(), inputs);
     persons = new PersonKeys(file.names(), splitBy);
     SplitKeys keys = new SplitKeys(file, fields, splitBy);
@@ -187,10 +187,10 @@ final class PrivateRows {
   /** Those of some rows that have values. */
   Rows usable(int[] indices) {
     return new Rows(
-            withValues(indices).map(entry -> entry.values().orElseThrow()).toList(),
-            ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::line)),
-            ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::splitKey)))
-        .withSparse(withValues(indices).map(Entry::sparse).toList());
+        withValues(indices).map(entry -> entry.values().orElseThrow()).toList(),
+        ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::line)),
+        ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::splitKey)),
+        withValues(indices).map(Entry::sparse).toList());
   }
 
   /** The units among the {@link #examples} of the same rows. */
@@ -212,8 +212,11 @@ final class PrivateRows {
                 : k < columns.size() ? Double.NaN : 0;
       }
       rows =
-          new Rows(List.of(blank), ImmutableLongArray.of(0), ImmutableLongArray.of())
-              .withSparse(List.of(encoder.emptySparseCells()));
+          new Rows(
+              List.of(blank),
+              ImmutableLongArray.of(0),
+              ImmutableLongArray.of(),
+              List.of(encoder.emptySparseCells()));
     }
     return new EncodedRows(rows, schema, annotations, new TableFindings(file.notes()));
   }

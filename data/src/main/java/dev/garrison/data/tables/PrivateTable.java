@@ -4,7 +4,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.SamplingUnits;
 import dev.garrison.data.tables.reading.ColumnNames;
-import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.ImposedSchema;
 import dev.garrison.data.tables.reading.Mapping;
@@ -18,11 +17,9 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -111,12 +108,17 @@ public final class PrivateTable {
       Optional<Fields> fields =
           request.schema().map(own -> new Matching(file, own, SchemaAnnotations.NONE).fields(true));
       Notes warnings = new Notes(request.file(), log);
-      warnings.holdDuring(() -> columns.survey(fields, warnings));
+      warnings.hold();
+      try {
+        columns.survey(fields, warnings);
+      } finally {
+        warnings.release();
+      }
     }
     if (request.testFile().isPresent()) {
       Path path = request.testFile().get();
       try (TableFile file = open(path, request, options, terms, Notes.unlogged(path))) {
-        Stream.generate(file::next).takeWhile(Objects::nonNull).forEach(wellFormed -> {});
+        file.rows().forEach(wellFormed -> {});
       }
     }
   }
@@ -157,15 +159,14 @@ public final class PrivateTable {
         }
       }
       if (terms.ownSchema()) {
-        file.checkFlat(fields.all().stream().mapToInt(Field::position).toArray());
+        file.checkFlat(fields.positions());
       }
       fields.checkConversions(file);
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);
       Rows usable = read.usable(read.all());
-      fields.compareUnits(annotations);
+
       TableReview.ofFixedRows(fields, usable, own, annotations.treatment());
-      new TableReview(request, options, new Questions(own, Optional.empty()))
-          .ofOutliers(fields, usable);
+      new TableReview(request, options, new Questions(own)).ofOutliers(fields, usable, false);
       file.warnOfUnusedValues();
       misfits.add(schema, annotations, fields, usable, own);
       return read;

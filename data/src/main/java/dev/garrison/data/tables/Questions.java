@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.notes.ReaderArgument;
+import dev.garrison.data.tables.inference.KeyColumn;
 import dev.garrison.data.tables.reading.Notes;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,10 @@ import java.util.Set;
  *     cannot give the reader's arguments; empty for a file
  */
 record Questions(Notes notes, Optional<Set<String>> accepted) {
+  Questions(Notes notes) {
+    this(notes, Optional.empty());
+  }
+
   /**
    * Returns only if the column is accepted.
    *
@@ -24,13 +29,14 @@ record Questions(Notes notes, Optional<Set<String>> accepted) {
       throw notes.refusal(finding + "; " + remedies);
     } else if (!accepted.get().contains(column)) {
       throw notes.refusal(
-          "%s; %s, or list %s in accept if it is right"
-              .formatted(finding, correction, Escape.excerpt(column)));
+          "%s; %s, or list %s in accept if it is right",
+          finding, correction, Escape.excerpt(column));
     }
   }
 
   /** By their cells alone, keys like P-1000 cannot be told from codes like E108. */
-  void askAboutKey(String column, int groups) {
+  void askAboutKey(KeyColumn key) {
+    String column = key.column();
     ask(
         column,
         "column %s looks like the key of a person or device, whose label a model would learn by heart"
@@ -38,7 +44,7 @@ record Questions(Notes notes, Optional<Set<String>> accepted) {
         "say %s if new rows will have other values than these %d, or %s if they are ordinary codes"
             .formatted(
                 ReaderArgument.of("split-by", column),
-                groups,
+                key.groups(),
                 ReaderArgument.of("category", column)),
         "end its name with _id if new rows will have other values");
   }

@@ -23,6 +23,7 @@ import dev.garrison.data.tables.reading.RowCount;
 import dev.garrison.data.tables.reading.SourceColumn;
 import dev.garrison.data.tables.reading.SplitKeys;
 import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
@@ -45,12 +46,12 @@ final class RawRows {
   private final boolean[] lacking;
   private final List<double[]> rows = new ArrayList<>();
   private final List<List<SparseCell>> sparse = new ArrayList<>();
-  private final Optional<SplitKeys> hashes;
+
   private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
   private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
   private final Mistakes mistakes;
   private final PlaceholderCells placeholders;
-  private Optional<SourceColumn> source = Optional.empty();
+
   private long sparseBytes;
   private long dropped;
   private long unlabelled;
@@ -59,39 +60,38 @@ final class RawRows {
   /** A column's unreadable cells, counted by source. */
   private record SkippedCells(Mistake first, Multiset<String> sources) {}
 
-  RawRows(TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
+  RawRows(TableFile file, Fields fields, TableInputs.Missing missing) {
     this.file = file;
     this.fields = fields;
     this.missing = missing;
-    this.hashes = hashes;
+
     notes = file.notes();
     mistakes = new Mistakes(file, fields);
     placeholders = new PlaceholderCells(fields);
     lacking = new boolean[fields.all().size()];
   }
 
-  /** The same, and shows each row that becomes an example to a listener. */
-  static Rows read(
-      TableFile file,
-      Fields fields,
-      TableInputs.Missing missing,
-      Optional<SplitKeys> hashes,
-      Optional<SourceColumn> source,
-      Consumer<Row> examples) {
+  /** Reads the whole file, and shows each row that becomes an example to a listener. */
+  Rows all(Optional<SplitKeys> hashes, Optional<SourceColumn> source, Consumer<Row> examples) {
     source.ifPresent(column -> column.checkUse(fields));
-    RawRows reader = new RawRows(file, fields, missing, hashes);
-    reader.source = source;
-    return reader.all(examples);
-  }
-
-  private Rows all(Consumer<Row> examples) {
+    Mistakes.RowParser parser =
+        row -> {
+          Optional<double[]> values =
+              source.isEmpty() || source.get().admits(row) ? values(row) : Optional.empty();
+          if (values.isPresent() && hashes.isPresent()) {
+            keys.add(hashes.get().of(row));
+          }
+          if (values.isPresent() && mistakes.count() == 0) {
+            keep(row, values.get());
+            source.ifPresent(column -> column.add(row));
+            examples.accept(row);
+          }
+        };
     if (missing != TableInputs.Missing.DROP) {
       RowCount.checkRoom(file.statedRows(), lacking.length, notes);
     }
-    for (Row row = file.next(); row != null; row = file.next()) {
-      mistakes.check(row, read -> add(read, examples));
-    }
-    if (!mistakes.isEmpty()) {
+    file.rows().forEach(row -> mistakes.check(row, parser));
+    if (mistakes.count() > 0) {
       throw mistakes.refusal();
     }
     if (dropped > 0) {
@@ -113,32 +113,57 @@ final class RawRows {
       throw RowCount.none(notes);
     }
     fields.tellOfInputs(notes, missing);
-    fields.label().tellUnknown(notes);
-    warnOfSkippedCells();
-    return new Rows(
-        rows,
-        lines.build(),
-        keys.build(),
-        ImmutableDoubleArray.of(),
-        source.map(SourceColumn::finish),
-        sparse);
+    fields.label().tellUnknown();
+    skipped.forEach(this::warnOfSkippedCells);
+    return finish(source.map(SourceColumn::finish));
   }
 
-  private void warnOfSkippedCells() {
-    skipped.forEach((field, cells) -> {
-      String effect = dropsRowFor(field) ? "such rows are dropped" : "such cells count as missing";
-      notes.add(
-          cells
-              .first()
-              .note()
-              .precededBy(
-                  "%s has %s from %s, and %s: "
-                      .formatted(
-                          field,
-                          Phrases.count(cells.sources().size(), "unreadable cell"),
-                          Notes.sources(cells.sources().elementSet()),
-                          effect)));
-    });
+  /**
+   * Reads a sample. A few mistakes are left to the pass over the shards, which names their files.
+   */
+  Rows readable(Optional<SourceColumn> source) {
+    List<String> sources = new ArrayList<>();
+    Mistakes.RowParser parser =
+        row -> {
+          Optional<double[]> values = values(row);
+          if (values.isPresent()) {
+            keep(row, values.get());
+            source.ifPresent(column -> sources.add(column.cell(row)));
+          }
+        };
+    file.rows().forEach(row -> mistakes.check(row, parser));
+    if (mistakes.count() > rows.size()) {
+      throw notes.refusal(mistakes.causes());
+    } else if (rows.isEmpty()) {
+      throw RowCount.none(notes);
+    }
+    return finish(source.map(_ -> RowSources.of(sources)));
+  }
+
+  private void keep(Row row, double[] values) {
+    rows.add(values);
+    lines.add(row.line());
+    List<SparseCell> cells = fields.lastSparseCells();
+    if (!cells.isEmpty()) {
+      sparse.add(cells);
+      sparseBytes += cells.stream().mapToLong(SparseCell::heapBytes).sum();
+    }
+    RowCount.checkRoom(rows.size(), lacking.length, sparseBytes, notes);
+  }
+
+  private Rows finish(Optional<RowSources> sources) {
+    return new Rows(rows, lines.build(), keys.build(), ImmutableDoubleArray.of(), sources, sparse);
+  }
+
+  private void warnOfSkippedCells(Field field, SkippedCells cells) {
+    String effect = dropsRowFor(field) ? "such rows are dropped" : "such cells count as missing";
+    String count = Phrases.count(cells.sources().size(), "unreadable cell");
+    String sources = Notes.sources(cells.sources().elementSet());
+    notes.add(
+        cells
+            .first()
+            .note()
+            .precededBy("%s has %s from %s, and %s: ".formatted(field, count, sources, effect)));
   }
 
   private boolean dropsRowFor(Field field) {
@@ -147,34 +172,6 @@ final class RawRows {
 
   Mistakes mistakes() {
     return mistakes;
-  }
-
-  private void add(Row row, Consumer<Row> examples) throws Mistake {
-    if (source.isPresent() && !source.get().admits(row)) {
-      return;
-    }
-    Optional<double[]> values = values(row);
-    if (values.isEmpty()) {
-      return;
-    }
-    if (hashes.isPresent()) {
-      keys.add(hashes.get().of(row));
-    }
-    if (mistakes.isEmpty()) {
-      rows.add(values.get());
-      addSparse(fields.lastSparseCells());
-      lines.add(row.line());
-      source.ifPresent(column -> column.add(row));
-      examples.accept(row);
-      RowCount.checkRoom(rows.size(), lacking.length, sparseBytes, notes);
-    }
-  }
-
-  private void addSparse(List<SparseCell> cells) {
-    if (!cells.isEmpty()) {
-      sparse.add(cells);
-      sparseBytes += cells.stream().mapToLong(SparseCell::heapBytes).sum();
-    }
   }
 
   /** One row's values; empty if it is dropped for a missing cell. */
@@ -248,48 +245,43 @@ final class RawRows {
     }
     String cell = field.cell(row);
     boolean mayBeReal = !cell.isEmpty() && field.learns();
+    Object ifReal =
+        label
+            ? (mayBeReal ? ", or 'missing-values:()' if it is a real value" : "")
+            : field
+                .argument(Kind.CATEGORY)
+                .within(", or %s if it is a real value")
+                .onlyIf(mayBeReal);
     throw Mistake.inCell(
         row,
         () ->
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                field.name(),
+            field.warning(
                 "%s: %s%s; fill it in, or say missing:mean or missing:drop%s%s",
-                field,
                 label ? "the label " : "",
                 cell.isEmpty() ? "is empty" : Escape.quoted(cell) + " stands for a missing value",
                 label ? " to drop such rows" : "",
-                label
-                    ? (mayBeReal ? ", or 'missing-values:()' if it is a real value" : "")
-                    : field
-                        .argument(Kind.CATEGORY)
-                        .within(", or %s if it is a real value")
-                        .onlyIf(mayBeReal)));
+                ifReal));
   }
 
   private double value(Row row, Field field, boolean label) throws Mistake {
     double value = field.read(row);
     if (label && Double.isNaN(value)) {
-      value = field.withOtherEnding(row, notes);
+      value = field.withOtherEnding(row);
     }
     if (label && Double.isNaN(value)) {
       throw Mistake.inCell(
           row,
           () ->
-              TableNote.ofColumn(
-                  Harm.MISREAD,
-                  field.name(),
+              field.warning(
                   "%s: class %s is not among the schema's classes, %s; correct it, or add the class to the training rows or the schema",
-                  field,
-                  Escape.quoted(field.cell(row)),
-                  Notes.some(field.vocabulary().words())));
+                  Escape.quoted(field.cell(row)), Notes.some(field.vocabulary().words())));
     }
     // An input's limit is on the training rows, which are at least a hundredth of all
     if (field.learns() && field.kind() == Kind.CATEGORY && value >= TableLimits.CLASSES) {
       throw label
-          ? notes.refusal(
-              "%s: has more classes than the limit of %d; name another column as label"
-                  .formatted(field, TableLimits.CLASSES))
+          ? field.refusal(
+              "%s: has more classes than the limit of %d; name another column as label",
+              TableLimits.CLASSES)
           : tooManyWords();
     }
     return value;

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.experiments.RowSources;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,12 +28,17 @@ record Rows(
     ImmutableDoubleArray times,
     Optional<RowSources> sources,
     List<List<SparseCell>> sparse) {
-  Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray keys) {
-    this(values, lines, keys, ImmutableDoubleArray.of(), Optional.empty(), List.of());
+  Rows(
+      List<double[]> values,
+      ImmutableLongArray lines,
+      ImmutableLongArray keys,
+      List<List<SparseCell>> sparse) {
+    this(values, lines, keys, ImmutableDoubleArray.of(), Optional.empty(), sparse);
   }
 
-  Rows withSparse(List<List<SparseCell>> cells) {
-    return new Rows(values, lines, keys, times, sources, cells);
+  /** Returns the same rows with other contents. */
+  Rows with(List<double[]> newValues, List<List<SparseCell>> cells) {
+    return new Rows(newValues, lines, keys, times, sources, cells);
   }
 
   List<SparseCell> sparseCells(int row) {
@@ -55,10 +61,7 @@ record Rows(
 
   /** The values of a column that are not missing. */
   double[] present(int column) {
-    return values.stream()
-        .mapToDouble(row -> row[column])
-        .filter(value -> !Double.isNaN(value))
-        .toArray();
+    return Fields.present(values, column);
   }
 
   /** Some of the rows, which share their values with these. */

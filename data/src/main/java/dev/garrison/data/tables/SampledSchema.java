@@ -1,36 +1,26 @@
 package dev.garrison.data.tables;
 
-import com.google.common.primitives.ImmutableDoubleArray;
-import com.google.common.primitives.ImmutableLongArray;
-import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.tables.inference.Inference;
-import dev.garrison.data.tables.inference.KeyColumn;
 import dev.garrison.data.tables.inference.KindVote;
 import dev.garrison.data.tables.inference.SchemaFit;
 import dev.garrison.data.tables.inference.ShardOrigin;
-import dev.garrison.data.tables.inference.Summarizer;
 import dev.garrison.data.tables.inference.TableSummary;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.ImposedSchema;
 import dev.garrison.data.tables.reading.KeyName;
 import dev.garrison.data.tables.reading.Mapping;
 import dev.garrison.data.tables.reading.Matching;
-import dev.garrison.data.tables.reading.Mistake;
 import dev.garrison.data.tables.reading.Notes;
-import dev.garrison.data.tables.reading.Row;
-import dev.garrison.data.tables.reading.RowCount;
 import dev.garrison.data.tables.reading.RowSample;
 import dev.garrison.data.tables.reading.SourceColumn;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.data.votes.Vote;
-import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.Treatment;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,11 +95,9 @@ public final class SampledSchema {
         vote,
         origin,
         false,
-        (file, cleaned) -> {
-          Rows rows = cleaned.withMarks().rows();
-          SchemaFit fit =
-              new SchemaFit(file, cleaned.fields(), request, rows.values(), rows.values(), true);
-          rows.sources().ifPresent(fit::bySource);
+        (review, cleaned) -> {
+          review.ofUnsplit(cleaned);
+          SchemaFit fit = cleaned.withMarks().fit(cleaned.rows(), true);
           Schema schema = fit.schema();
           return fit.annotations()
               .withConstantWords(Set.of())
@@ -121,15 +109,11 @@ public final class SampledSchema {
   /** The summary of such a sample, which may be of one class. */
   public TableSummary summary(Vote vote) {
     return fromSample(
-        vote,
-        ShardOrigin.FILES,
-        true,
-        (file, cleaned) ->
-            Summarizer.of(file, cleaned.fields(), cleaned.rows().values(), request, 1));
+        vote, ShardOrigin.FILES, true, (review, cleaned) -> review.summary(cleaned, 1));
   }
 
   private <T> T fromSample(
-      Vote vote, ShardOrigin origin, boolean summarizes, BiFunction<TableFile, Cleaning, T> fit) {
+      Vote vote, ShardOrigin origin, boolean summarizes, BiFunction<TableReview, Cleaning, T> fit) {
     Notes notes = new Notes(request.file());
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
       throw notes.refusal(
@@ -159,35 +143,28 @@ public final class SampledSchema {
       if (byShard) {
         surveyed.sources().readFromRows();
       }
-      Inference inference = new Inference(surveyed, settled, options).ofShards(origin);
-      Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
+      Inference inference = new Inference(surveyed, settled, options, summarizes).ofShards(origin);
+      Fields fields = inference.fields();
       Questions questions = new Questions(notes, accepted);
-      for (KeyColumn key : inference.ignoredKeys()) {
-        if (origin == ShardOrigin.TYPED_TABLE
-            && options.isLossless()
-            && key.name() == KeyName.NONE
-            && key.looksPersonal()
-            && key.repeats()) {
-          questions.askAboutKey(key.column(), key.groups());
-        }
+      if (origin == ShardOrigin.TYPED_TABLE && options.isLossless()) {
+        inference.ignoredKeys().stream()
+            .filter(key -> key.name() == KeyName.NONE && key.looksPersonal())
+            .forEach(questions::askAboutKey);
       }
       TableReview review = new TableReview(request, options, questions);
       review.ofKeys(inference.ignoredKeys(), true);
       fields.checkConversions(file);
-      Rows rows = readable(file, fields, SourceColumn.of(file, options, row -> false));
+      Rows rows =
+          new RawRows(file, fields, request.missing())
+              .readable(SourceColumn.of(file, options, row -> false));
       PlaceholderVote placeholders =
           new PlaceholderVote(agreeing, this::open, vote.f(files.size()));
       // Totals that span several shards stay
       Cleaning cleaned = review.clean(file, fields, rows, Treatment.NONE, false);
-      review.ofClasses(file, fields.label());
+
       cleaned.ofPlaceholders(request.missing(), placeholders::confirm);
-      review.ofLabel(cleaned.fields(), cleaned.rows(), inference);
-      if (origin != ShardOrigin.FILES) {
-        cleaned.ofOutliers();
-      }
-      review.ofColumns(cleaned.fields(), cleaned.rows());
-      review.ofOutliers(cleaned.fields(), cleaned.rows());
-      return fit.apply(file, cleaned);
+      review.ofLabel(cleaned, inference);
+      return fit.apply(review, origin == ShardOrigin.FILES ? cleaned : cleaned.ofOutliers());
     }
   }
 
@@ -214,43 +191,5 @@ public final class SampledSchema {
             TableFile.open(
                 path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet))
         .without(totals.getOrDefault(path, Set.of()));
-  }
-
-  /** A few mistakes are left to the pass over the shards, which can name their files. */
-  private Rows readable(TableFile file, Fields fields, Optional<SourceColumn> source) {
-    List<String> sources = new ArrayList<>();
-    RawRows reader = new RawRows(file, fields, request.missing(), Optional.empty());
-    List<double[]> values = new ArrayList<>();
-    List<List<SparseCell>> sparse = new ArrayList<>();
-    int mistakes = 0;
-    ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
-    for (Row row = file.next(); row != null; row = file.next()) {
-      try {
-        Optional<double[]> read = reader.values(row);
-        if (read.isPresent()) {
-          values.add(read.get());
-          sparse.add(fields.lastSparseCells());
-          lines.add(row.line());
-          if (source.isPresent()) {
-            sources.add(row.cell(source.get().position()));
-          }
-        }
-      } catch (Mistake e) {
-        mistakes++;
-        reader.mistakes().addRow(row, e);
-      }
-    }
-    if (mistakes > values.size()) {
-      throw file.notes().refusal(reader.mistakes().causes());
-    } else if (values.isEmpty()) {
-      throw RowCount.none(file.notes());
-    }
-    return new Rows(
-        values,
-        lines.build(),
-        ImmutableLongArray.of(),
-        ImmutableDoubleArray.of(),
-        source.map(column -> RowSources.of(sources)),
-        sparse);
   }
 }

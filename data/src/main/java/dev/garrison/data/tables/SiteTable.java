@@ -149,8 +149,8 @@ public final class SiteTable {
     }
     if (accepted.size() < names.size()) {
       throw notes.refusal(
-          "the schema trains on the free text in %s, so updates can tell the server which words occur; add %s to --data to accept that, or ask for a schema without it"
-              .formatted(Notes.some(names), ReaderArgument.of("text", String.join("+", names))));
+          "the schema trains on the free text in %s, so updates can tell the server which words occur; add %s to --data to accept that, or ask for a schema without it",
+          Notes.some(names), ReaderArgument.of("text", String.join("+", names)));
     }
   }
 

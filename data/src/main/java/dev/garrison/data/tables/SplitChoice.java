@@ -75,16 +75,15 @@ final class SplitChoice {
 
   /** Asks about a key that stays an input. */
   private void refuseUnclearKey(SplitOutline table) {
-    for (TableFindings.Key key : table.findings().keys()) {
+    for (KeyColumn key : table.findings().keys()) {
       if (key.looksPersonal() && !isNamed(key) && table.hasInput(key.column())) {
-        new Questions(table.findings().notes(), Optional.empty())
-            .askAboutKey(key.column(), key.groups());
+        new Questions(table.findings().notes()).askAboutKey(key);
       }
     }
   }
 
   /** A name like distid says little by itself, but enough about a column that acts as a key. */
-  private boolean isNamed(TableFindings.Key key) {
+  private boolean isNamed(KeyColumn key) {
     return key.isNamed() || (given.isLossless() && key.column().matches("(?i).+id"));
   }
 
@@ -107,8 +106,9 @@ final class SplitChoice {
     }
   }
 
-  private Optional<Split> by(String column, TableOptions options) {
-    return attempt(options.withSplit(Optional.empty(), Optional.of(column)), List.of());
+  private Optional<Split> by(String column, TableOptions options, String why) {
+    String reason = "a split by the column " + Escape.excerpt(column) + why;
+    return attempt(options.withSplit(Optional.empty(), Optional.of(column)), List.of(reason));
   }
 
   private Optional<Split> asRecorded(Treatment recorded) {
@@ -146,16 +146,13 @@ final class SplitChoice {
 
   /** The split takes the column from the inputs, which only its name justifies. */
   private Optional<Split> byKey(Split plain) {
-    Optional<TableFindings.Key> key = plain.outline().findings().key();
-    if (key.isEmpty()
-        || key.get().groups() < KeyColumn.MIN_GROUPS
-        || (!isNamed(key.get()) && plain.outline().hasInput(key.get().column()))) {
-      return Optional.empty();
-    }
-    String reason =
-        "a split by the column %s, which looks like the key of a person or device, so that none is among both training and test rows; it is no input, and split:random undoes this choice"
-            .formatted(Escape.excerpt(key.get().column()));
-    return by(key.get().column(), given).map(split -> split.because(reason));
+    String why =
+        ", which looks like the key of a person or device, so that none is among both training and test rows; it is no input, and split:random undoes this choice";
+    return plain.outline().findings().keys().stream()
+        .findFirst()
+        .filter(key -> key.groups() >= KeyColumn.MIN_GROUPS)
+        .filter(key -> isNamed(key) || !plain.outline().hasInput(key.column()))
+        .flatMap(key -> by(key.column(), given, why));
   }
 
   /** Takes further keys, of which one may name the items. */
@@ -169,10 +166,8 @@ final class SplitChoice {
   }
 
   private Optional<Split> byItemKey(String column) {
-    String reason =
-        "a split by the column %s, which numbers items that several sources describe; it is no input%s"
-            .formatted(Escape.excerpt(column), undoing());
-    return by(column, given).map(split -> split.because(reason));
+    String why = ", which numbers items that several sources describe; it is no input";
+    return by(column, given, why + undoing());
   }
 
   private Optional<Split> byText(Split plain) {
@@ -183,12 +178,10 @@ final class SplitChoice {
     // Unless it is listed as text, the column of split-by is no input
     List<String> texts = Lists.transform(plain.outline().inputs().textColumns(), Column::name);
     boolean listed = request.schema().isPresent() || given.text().isPresent();
-    String reason =
-        "a split by the column %s, since its texts repeat, and a model would be scored on texts that it has seen%s"
-            .formatted(Escape.excerpt(column.get()), undoing());
-    return by(column.get(), listed ? given : given.withText(String.join("+", texts)))
-        .filter(split -> split.outline().hasTestSizeOf(plain.outline()))
-        .map(split -> split.because(reason));
+    String why = ", since its texts repeat, and a model would be scored on texts that it has seen";
+    return by(
+            column.get(), listed ? given : given.withText(String.join("+", texts)), why + undoing())
+        .filter(split -> split.outline().hasTestSizeOf(plain.outline()));
   }
 
   /** The latest rows are no test if they repeat earlier ones, or if training lacks a class. */
@@ -241,7 +234,7 @@ final class SplitChoice {
     List<String> otherKeys =
         plain.outline().findings().keys().stream()
             .filter(other -> given.source().isPresent() && other.isNamed())
-            .map(TableFindings.Key::column)
+            .map(KeyColumn::column)
             .filter(column -> !column.equals(key))
             .toList();
     if (!keyed.review().repeatsItems()

@@ -81,8 +81,8 @@ final class SplitMemory {
     }
     if (test.isEmpty() || test.cardinality() == keys.length()) {
       throw notes.refusal(
-          "has no %s row left; add rows, or delete %s to split anew"
-              .formatted(test.isEmpty() ? "test" : "training", file));
+          "has no %s row left; add rows, or delete %s to split anew",
+          test.isEmpty() ? "test" : "training", file);
     }
     return HeldOut.exactly(keys.length(), test);
   }

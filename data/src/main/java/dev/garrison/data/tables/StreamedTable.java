@@ -81,7 +81,7 @@ public final class StreamedTable {
     Notes notes = new Notes(path, log);
     try (TableFile file = open(root, path, format, schema, notes).without(skippedLines)) {
       Fields fields = fields(file);
-      RawRows reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
+      RawRows reader = new RawRows(file, fields, inputs.missing());
       long dropped = 0;
       for (Row row = file.next(); row != null; row = file.next()) {
         try {
@@ -132,19 +132,14 @@ public final class StreamedTable {
     Notes notes = new Notes(path);
     try (TableFile file = Matching.open(path, format, schema, Mapping.NONE, notes)) {
       Fields fields = fields(file);
+      Optional<SourceColumn> source =
+          sourceColumn.flatMap(name -> SourceColumn.ifPresent(file, name));
       Rows rows =
-          RawRows.read(
-              file,
-              fields,
-              inputs.missing(),
-              Optional.empty(),
-              sourceColumn.flatMap(name -> SourceColumn.ifPresent(file, name)),
-              row -> {});
+          new RawRows(file, fields, inputs.missing()).all(Optional.empty(), source, _ -> {});
       TableReview.ofFixedRows(fields, rows, notes, annotations.treatment());
       // Spark's own files come from the training table, whose audit names a source in another unit
       if (sourceColumn.isEmpty()
           || FileFormat.of(path).filter(BinaryFormat.class::isInstance).isEmpty()) {
-        fields.compareUnits(annotations);
         ColumnMisfits misfits = new ColumnMisfits();
         misfits.add(schema, annotations, fields, rows, notes);
         misfits.warnExceptOf(Set.of());

@@ -8,7 +8,6 @@ import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
 import dev.garrison.data.tables.inference.KeyColumn;
-import dev.garrison.data.tables.reading.KeyName;
 import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.SharedChoice;
 import dev.garrison.experiments.Dataset;
@@ -18,19 +17,6 @@ import java.util.Optional;
 
 /** What reading a table brought to light. It no longer changes once the table is read. */
 public final class TableFindings {
-  /**
-   * A column that seems to name persons or devices with several rows.
-   *
-   * @param column its name
-   * @param groups the number of its different values
-   * @param looksPersonal whether it has cells like P-1000, or one label for each value
-   */
-  public record Key(String column, int groups, boolean looksPersonal) {
-    /** Whether its name says so. By their cells alone, keys cannot be told from codes like E108. */
-    public boolean isNamed() {
-      return isNamedAsKey(column);
-    }
-  }
 
   /**
    * The split that the reader has chosen by itself.
@@ -43,20 +29,23 @@ public final class TableFindings {
   private ChosenSplit chosenSplit = new ChosenSplit(ImmutableMap.of(), List.of());
   private final Notes notes;
   private final LeakReview review;
-  private final List<Key> keys;
+  private final List<KeyColumn> keys;
   private final Optional<String> timeColumn;
 
   TableFindings(Notes notes, LeakReview review, List<KeyColumn> keys, Optional<String> timeColumn) {
     this.notes = notes;
     this.review = review;
-    this.keys =
-        keys.stream().map(key -> new Key(key.column(), key.groups(), key.looksPersonal())).toList();
+    this.keys = keys;
     this.timeColumn = timeColumn;
   }
 
   /** For rows that have had no checks for leaks. */
   TableFindings(Notes notes) {
-    this(notes, new LeakReview(), List.of(), Optional.empty());
+    this(
+        notes,
+        new LeakReview(notes, Optional.empty(), Optional.empty()),
+        List.of(),
+        Optional.empty());
   }
 
   Notes notes() {
@@ -111,16 +100,6 @@ public final class TableFindings {
     return review;
   }
 
-  /** Whether a column of numbers with this name, like {@code store_id}, may hold categories. */
-  public static boolean isNamedAsCode(String column) {
-    return KeyName.of(column).mayBeCode();
-  }
-
-  /** Returns whether a column's name allows for a key. */
-  public static boolean isNamedAsKey(String column) {
-    return KeyName.of(column) != KeyName.NONE;
-  }
-
   /** Has no arguments if the split is the default one or the user's. */
   public ChosenSplit chosenSplit() {
     return chosenSplit;
@@ -135,13 +114,8 @@ public final class TableFindings {
     return timeColumn;
   }
 
-  /** A key that the split ignores. */
-  public Optional<Key> key() {
-    return keys.stream().findFirst();
-  }
-
   /** Returns all keys that the split ignores, the likeliest first. */
-  public List<Key> keys() {
+  public List<KeyColumn> keys() {
     return List.copyOf(keys);
   }
 

@@ -10,7 +10,6 @@ import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.tables.inference.Inference;
 import dev.garrison.data.tables.inference.KeySearch;
 import dev.garrison.data.tables.inference.SchemaFit;
-import dev.garrison.data.tables.inference.Summarizer;
 import dev.garrison.data.tables.inference.TableSummary;
 import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.data.tables.reading.Field;
@@ -33,15 +32,18 @@ import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.TableInputs.Missing;
 import dev.garrison.experiments.schema.Treatment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -64,11 +66,11 @@ final class TableLoader {
 
   private Optional<SourceColumn> source = Optional.empty();
 
-  /** The test rows are empty where they have their own file. */
-  private record Parts(Rows train, Rows test, Optional<String> timeColumn) {}
+  /** The training file's rows, and what has seen them for their split. */
+  private record Read(Cleaning cleaned, TableSplit split) {}
 
-  /** What the passes before the reading have found: the columns, and the lines of totals. */
-  private record Inferred(Inference inference, Fields fields, Set<Long> totals) {}
+  /** The test rows are empty where they have their own file. */
+  private record Parts(Rows train, Rows test) {}
 
   /** A site reports the {@link #misfits} itself, and may remember its split. */
   TableLoader(
@@ -80,7 +82,7 @@ final class TableLoader {
     this.request = request;
     notes = new Notes(request.file(), heldBack::add);
     testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
-    review = new TableReview(request, options, new Questions(notes, Optional.empty()));
+    review = new TableReview(request, options, new Questions(notes));
     notes.hold();
     testNotes.hold();
   }
@@ -94,7 +96,7 @@ final class TableLoader {
     notes.flush();
     testNotes.flush();
     List<Runnable> calls = new ArrayList<>(heldBack);
-    overview.ifPresent(text -> calls.add(() -> LOG.info(text)));
+    overview.ifPresent(text -> calls.add(() -> LOG.info(notes.about(text))));
     return calls;
   }
 
@@ -115,7 +117,8 @@ final class TableLoader {
     if (!options.readsBySource()) {
       notes.addSharedChoice(SharedChoice.NOTATION, 0);
     }
-    Table table = request.schema().isPresent() ? imposed(annotations) : learnt();
+    Table table =
+        request.schema().isPresent() ? imposed(annotations) : inferred(false, this::learnt);
     return new UnloggedTable(table, loggingCalls());
   }
 
@@ -138,113 +141,82 @@ final class TableLoader {
   /** Summarizes all rows of the file, which may be of one class. */
   TableSummary summary(int minCount) {
     checkFile(request, notes);
-    Inferred inferred = infer(file -> new Inference(file, request, options).ofSummary());
-    Fields fields = inferred.fields();
-    try (TableFile file = open(notes).without(inferred.totals())) {
-      Cleaning cleaned =
-          read(file, fields, request.missing(), Treatment.NONE, _ -> {})
-              .ofPlaceholders(request.missing());
-      fields = cleaned.fields();
-      Rows rows = cleaned.rows();
-      file.warnOfUnusedValues();
-      review.ofClasses(file, fields.label());
-      review.ofLabel(fields, rows, inferred.inference());
-      review.ofColumns(fields, rows);
-      review.ofOutliers(fields, rows);
-      return Summarizer.of(file, fields, rows.values(), request, minCount);
+    return inferred(true, read -> review.summary(read.cleaned(), minCount));
+  }
+
+  /** Finds the totals and the columns in passes of their own, and then reads the rows. */
+  private <T> T inferred(boolean summarizes, Function<Read, T> finish) {
+    Function<TableFile, Inference> start =
+        file -> new Inference(file, request, options, summarizes);
+    Set<Long> totals =
+        review.totalLines(
+            () -> open(Notes.unlogged(request.file())), start.andThen(Inference::fields), notes);
+    Inference inference;
+    Fields fields;
+    try (TableFile file = open(notes).without(totals)) {
+      inference = start.apply(file);
+      fields = inference.fields();
+    }
+    review.ofKeys(inference.ignoredKeys(), false);
+    try (TableFile file = open(notes).without(totals)) {
+      source = summarizes ? source : SourceColumn.of(file, options, inference::hasStrayLabel);
+      Read read = readTraining(file, fields, request.missing(), Treatment.NONE, _ -> {});
+      review.ofLabel(read.cleaned(), inference);
+      return finish.apply(read);
     }
   }
 
-  private Inferred infer(Function<TableFile, Inference> start) {
-    Set<Long> totals =
-        review.totalLines(
-            () -> open(Notes.unlogged(request.file())), file -> start.apply(file).fields(), notes);
-    try (TableFile file = open(notes).without(totals)) {
-      Inference inference = start.apply(file);
-      Fields fields = inference.fields();
-      review.ofKeys(inference.ignoredKeys(), false);
-      return new Inferred(inference, fields, totals);
-    }
+  private Read readTraining(
+      TableFile file, Fields fields, Missing missing, Treatment recorded, Consumer<Row> examples) {
+    notes.setSourceInput(source.flatMap(column -> column.inputIn(fields)).map(Field::name));
+    TableSplit split = new TableSplit(request, options, file, fields);
+    Cleaning cleaned = read(file, fields, missing, recorded, examples.andThen(split::add));
+    file.warnOfUnusedValues();
+    return new Read(cleaned.ofPlaceholders(missing, UnaryOperator.identity()), split);
   }
 
   private Table imposed(SchemaAnnotations given) {
     Schema schema = ImposedSchema.of(request, options, notes);
+    TableInputs inputs = Matching.table(schema, notes);
     try (TableFile file = open(request.file(), schema, given, notes)) {
       source = SourceColumn.of(file, options, row -> false);
       SchemaAnnotations annotations = withSource(given);
       Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
-      noteSourceInput(file, fields);
-      TableSplit split = new TableSplit(request, options, file, fields);
-      KeySearch keys = KeySearch.beside(file, fields, searchesKeys(), source);
-      TableInputs.Missing missing = Matching.table(schema, notes).missing();
-      Consumer<Row> examples = split::add;
-      Cleaning cleaned =
-          read(file, fields, missing, given.treatment(), examples.andThen(keys::add))
-              .ofPlaceholders(missing);
-      Rows rows = cleaned.rows();
+      boolean searches =
+          options.acts() && options.groupedBy().isEmpty() && request.testFile().isEmpty();
+      KeySearch keys = KeySearch.beside(file, fields, searches, source);
+      Read read = readTraining(file, fields, inputs.missing(), given.treatment(), keys::add);
+      Rows rows = read.cleaned().rows();
       review.ofKeys(keys.keys(schema.label() instanceof Label.Classes), false);
-      fields.compareUnits(annotations);
-      file.warnOfUnusedValues();
-      review.ofOutliers(fields, rows);
+      review.ofOutliers(fields, rows, false);
       misfits.add(schema, annotations, fields, rows, notes);
-      ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows.values(), notes);
+      ConstantColumns.warnOfVarying(inputs.columns(), rows.values(), notes);
       // These rows, or those of other sites, may have other words to learn from
-      return table(
-          schema,
+      SchemaAnnotations recorded =
           annotations
               .withConstantWords(Set.of())
-              .withTreatment(cleaned.treatment())
-              .withFillsMerged(annotations.fillsMerged() || file.fillsMerged()),
-          split(split, cleaned));
+              .withTreatment(read.cleaned().treatment())
+              .withFillsMerged(annotations.fillsMerged() || file.fillsMerged());
+      return table(schema, recorded, read, split(read));
     }
   }
 
-  private Table learnt() {
-    Inferred inferred = infer(file -> new Inference(file, request, options));
-    Fields fields = inferred.fields();
-    try (TableFile file = open(notes).without(inferred.totals())) {
-      noteSourceInput(file, fields);
-      TableSplit split = new TableSplit(request, options, file, fields);
-      source = SourceColumn.of(file, options, inferred.inference()::hasStrayLabel);
-      Cleaning cleaned =
-          read(file, fields, request.missing(), Treatment.NONE, split::add)
-              .ofPlaceholders(request.missing());
-      review.ofClasses(file, fields.label());
-      review.ofLabel(cleaned.fields(), cleaned.rows(), inferred.inference());
-      fields = cleaned.ofOutliers().withMarks().fields();
-      if (options.mapping().isPresent()) {
-        String argument = ReaderArgument.of("mapping", options.mapping().get().toString());
-        notes.info(
-            "to predict from a file like this one, give garrison predict --table " + argument);
-      }
-      file.warnOfUnusedValues();
-      Parts all = split(split, cleaned);
-      boolean drops = !options.isLossless() && !options.isolated() && source.isEmpty();
-      Parts parts =
-          new Parts(review.ofOutliers(fields, all.train(), drops), all.test(), all.timeColumn());
-      review.ofOutliers(fields, parts.test());
-      boolean dropsConstants = !request.format().literal();
-      SchemaFit fit =
-          new SchemaFit(
-              file,
-              fields,
-              request,
-              parts.train().values(),
-              cleaned.rows().values(),
-              dropsConstants);
-      parts.train().sources().ifPresent(fit::bySource);
-      Schema schema = fit.schema();
-      return table(schema, withSource(fit.annotations().withTreatment(cleaned.treatment())), parts);
+  private Table learnt(Read read) {
+    Cleaning cleaned = read.cleaned().ofOutliers().withMarks();
+    if (options.mapping().isPresent()) {
+      String argument = ReaderArgument.of("mapping", options.mapping().get().toString());
+      notes.info("to predict from a file like this one, give garrison predict --table " + argument);
     }
-  }
-
-  private boolean searchesKeys() {
-    return options.acts() && options.groupedBy().isEmpty() && request.testFile().isEmpty();
-  }
-
-  private void noteSourceInput(TableFile file, Fields fields) {
-    notes.setSourceInput(SourceColumn.inputIn(fields, file, options).map(Field::name));
+    Parts all = split(read);
+    boolean drops = !options.isLossless() && !options.isolated() && source.isEmpty();
+    Rows train = review.ofOutliers(cleaned.fields(), all.train(), drops);
+    review.ofOutliers(cleaned.fields(), all.test(), false);
+    SchemaFit fit = cleaned.fit(train, !request.format().literal());
+    Schema schema = fit.schema();
+    SchemaAnnotations annotations =
+        withSource(fit.annotations().withTreatment(cleaned.treatment()));
+    return table(schema, annotations, read, new Parts(train, all.test()));
   }
 
   /** Records the sources' column, so that test files and predictions are read by source too. */
@@ -287,50 +259,41 @@ final class TableLoader {
 
   /** Reads a file's rows without their totals, and shows each example to a listener. */
   private Cleaning read(
-      TableFile file,
-      Fields fields,
-      TableInputs.Missing missing,
-      Treatment recorded,
-      Consumer<Row> examples) {
+      TableFile file, Fields fields, Missing missing, Treatment recorded, Consumer<Row> examples) {
     fields.checkConversions(file);
+    boolean ofTests = file.notes() == testNotes;
+    boolean lacksGroups =
+        ofTests && options.splitBy().filter(name -> file.names().find(name).isEmpty()).isPresent();
     Optional<SplitKeys> keys =
-        (options.hashes() || memory.isPresent()) && !isTestFileWithoutGroups(file)
+        (options.hashes() || memory.isPresent()) && !lacksGroups
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
             : Optional.empty();
     if (!options.isolated()) {
       keys.ifPresent(SplitKeys::allowBlanks);
     }
-    Optional<SourceColumn> sources =
-        file.notes() == testNotes ? source.flatMap(column -> column.in(file)) : source;
-    Rows rows = RawRows.read(file, fields, missing, keys, sources, examples);
+    Optional<SourceColumn> sources = ofTests ? source.flatMap(column -> column.in(file)) : source;
+    Rows rows = new RawRows(file, fields, missing).all(keys, sources, examples);
     return review.clean(file, fields, rows, recorded, true);
   }
 
-  private boolean isTestFileWithoutGroups(TableFile file) {
-    return file.notes() == testNotes
-        && options.splitBy().filter(name -> file.names().find(name).isEmpty()).isPresent();
-  }
-
   /** Takes the test rows out; both parts keep the file's order. */
-  private Parts split(TableSplit split, Cleaning cleaned) {
-    Fields fields = cleaned.fields();
-    Rows rows = split.keyed(cleaned);
-    if (request.testFile().isPresent()) {
-      review.ofColumns(fields, rows);
-      return new Parts(rows, rows.only(new int[0]), Optional.empty());
+  private Parts split(Read read) {
+    Fields fields = read.cleaned().fields();
+    Rows rows = read.split().keyed(read.cleaned());
+    HeldOut division = HeldOut.exactly(rows.size(), new BitSet());
+    if (request.testFile().isEmpty()) {
+      division = read.split().divide(rows, memory);
+      review.ofSplit(fields, rows, division, read.split().times(rows));
     }
-    HeldOut division = split.divide(rows, memory);
-    review.ofSplit(fields, rows, division, split.times(rows));
     review.ofColumns(fields, rows);
     Rows plain =
         memory.isPresent()
-            ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of())
-                .withSparse(rows.sparse())
+            ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of(), rows.sparse())
             : rows;
-    return new Parts(plain.only(division.kept()), plain.only(division.held()), split.timeColumn());
+    return new Parts(plain.only(division.kept()), plain.only(division.held()));
   }
 
-  private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {
+  private Table table(Schema schema, SchemaAnnotations annotations, Read read, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
     notes.sourceInput().ifPresent(column -> checkOtherInputs(inputs, column));
     Rows test = parts.test();
@@ -345,14 +308,13 @@ final class TableLoader {
           review.ofTestFile(fields, parts.train(), test);
         }
         misfits.add(schema, annotations, fields, test, testNotes);
-        fields.compareUnits(annotations);
       }
     }
     if (!atSite) {
       misfits.warnExceptOf(Set.of());
     }
-    String summary =
-        notes.about(
+    overview =
+        Optional.of(
             "%d training and %d test rows; %d inputs from %d columns; label: column %s, %s"
                 .formatted(
                     parts.train().size(),
@@ -361,14 +323,10 @@ final class TableLoader {
                     inputs.columns().size(),
                     schema.label().name(),
                     describe(schema.label())));
-    overview = Optional.of(summary);
     return new Table(
         schema,
         new EncodedRows(
-            parts.train(),
-            schema,
-            annotations,
-            new TableFindings(notes, review.leaks(), review.keys(), parts.timeColumn())),
+            parts.train(), schema, annotations, review.findings(read.split().timeColumn())),
         new EncodedRows(test, schema, annotations, new TableFindings(testNotes)),
         ImmutableList.copyOf(Iterables.concat(notes.all(), testNotes.all())));
   }
@@ -377,8 +335,8 @@ final class TableLoader {
     if (inputs.columns().stream()
         .allMatch(input -> input.name().equals(source) || input.width() == 0)) {
       throw notes.refusal(
-          "column %s names the sources, and is the only input; add one by which they can be judged, or leave --source out"
-              .formatted(Escape.excerpt(source)));
+          "column %s names the sources, and is the only input; add one by which they can be judged, or leave --source out",
+          Escape.excerpt(source));
     }
   }
 

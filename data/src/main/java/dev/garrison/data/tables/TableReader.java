@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserPath;
 import dev.garrison.data.output.KeptCell;
 import dev.garrison.data.output.KeptColumn;
+import dev.garrison.data.tables.reading.Closing;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.FileFormat;
@@ -177,23 +178,14 @@ public final class TableReader implements AutoCloseable {
     }
   }
 
+  /** A prediction needs no label, and the caller counts the rows without one. */
   private static double label(Field field, Row row) {
-    try {
-      double value = field.lacks(row) ? Double.NaN : field.read(row);
-      return field.placeholders().contains(value) ? Double.NaN : value;
-    } catch (Mistake notANumber) {
-      // A prediction needs no label, and the caller counts the rows without one
-      return Double.NaN;
-    }
+    double value = field.readOrNaN(row);
+    return field.placeholders().contains(value) ? Double.NaN : value;
   }
 
   private static TableReader reading(TableFile file, Schema schema, SchemaAnnotations annotations) {
-    try {
-      return new TableReader(file, schema, annotations);
-    } catch (RuntimeException e) {
-      file.close();
-      throw e;
-    }
+    return Closing.onFailure(file::close, () -> new TableReader(file, schema, annotations));
   }
 
   /**

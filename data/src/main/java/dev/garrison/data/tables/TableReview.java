@@ -5,38 +5,37 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.cells.TimeNames;
 import dev.garrison.data.leaks.LeakReview;
+import dev.garrison.data.leaks.NumberedCodes;
 import dev.garrison.data.leaks.RawColumn;
 import dev.garrison.data.leaks.RawTable;
-import dev.garrison.data.leaks.TestSplit;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.notes.ReaderArgument;
-import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.tables.inference.ColumnSurvey;
 import dev.garrison.data.tables.inference.Inference;
 import dev.garrison.data.tables.inference.KeyColumn;
+import dev.garrison.data.tables.inference.Summarizer;
+import dev.garrison.data.tables.inference.TableSummary;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.KeyName;
 import dev.garrison.data.tables.reading.Kind;
-import dev.garrison.data.tables.reading.MissingValues;
 import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.data.tables.reading.TableRequest;
+import dev.garrison.data.tables.reading.Words;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /**
  * The checks of one table's rows, for training, summaries, shards, sites and Spark alike. It keeps
@@ -47,7 +46,7 @@ final class TableReview {
   private final TableOptions options;
   private final Notes notes;
   private final Questions questions;
-  private final LeakReview leaks = new LeakReview();
+  private final LeakReview leaks;
   private List<KeyColumn> keys = List.of();
 
   /** The lines of totals that stay among the rows. */
@@ -58,6 +57,7 @@ final class TableReview {
     this.request = request;
     this.options = options;
     notes = questions.notes();
+    leaks = new LeakReview(notes, options.split(), options.splitBy());
   }
 
   /** Returns the lines of totals that a reading has to pass over. See {@link TotalLines#find}. */
@@ -77,9 +77,6 @@ final class TableReview {
       return;
     }
     KeyColumn key = keys.getFirst();
-    String replaced =
-        TestSplit.inPlaceOfGroups(
-            options.split().map(Treatment.Method::argument), options.splitBy());
     notes.doubt(
         "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %s%s"
             .formatted(
@@ -94,7 +91,7 @@ final class TableReview {
                     ? "test on a file that has other values of it than the training rows"
                     : "keep their rows together with "
                         + ReaderArgument.of("split-by", key.column())
-                        + replaced));
+                        + leaks.inPlaceOfSplitForGroups()));
   }
 
   /** Starts on a file's rows with their totals, which stay unless they are droppable. */
@@ -103,40 +100,16 @@ final class TableReview {
         .ofTotals(droppable, totals);
   }
 
-  /** Asks whether classes that differ only in letter case are one. */
-  void ofClasses(TableFile file, Field label) {
-    // A program lists every column of strings
-    boolean listed =
-        questions.accepted().isEmpty()
-            && request.listed(Kind.CATEGORY, file.names()).contains(label.position());
-    if (!options.isLossless() || listed) {
-      return;
-    }
-    Map<String, String> first = new HashMap<>();
-    for (String name : label.vocabulary().words()) {
-      String other = first.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
-      if (other != null) {
-        questions.ask(
-            label.name(),
-            "%s: %s and %s differ only in case"
-                .formatted(label, Escape.quoted(other), Escape.quoted(name)),
-            label
-                .argument(Kind.CATEGORY)
-                .within("say %s if they are different classes, or ignore-case:true if they are one")
-                .toString(),
-            "spell them alike if they are one class");
-      }
-    }
-  }
-
   /** Asks for the task if a label of numbers may hold codes, and warns if it may hold classes. */
-  void ofLabel(Fields fields, Rows rows, Inference inference) {
+  void ofLabel(Cleaning cleaned, Inference inference) {
+    Fields fields = cleaned.fields();
     Field label = fields.label();
+    ofClasses(cleaned.file(), label);
     if (label.kind() != Kind.NUMBER || request.classes().isPresent() || !label.isGuessed()) {
       return;
     }
     ColumnSurvey survey = inference.surveyOf(label);
-    double[] values = rows.present(fields.inputs().size());
+    double[] values = cleaned.rows().present(fields.inputs().size());
     long different = DoubleStream.of(values).distinct().count();
     boolean recur =
         2 * different <= values.length
@@ -146,28 +119,59 @@ final class TableReview {
             && (survey.holdsNumericCodes()
                 || KeyName.of(label.name()).mayBeCode()
                 || (!TimeNames.countsTime(label.name())
-                    && LeakReview.labelActsAsCodes(raw(fields, rows, notes))));
+                    && NumberedCodes.inLabel(raw(fields, cleaned.rows(), notes))));
     if (codes && options.acts()) {
-      throw notes.refusal(
-          "%s: its %d different numbers look like codes; say task:classification if they are classes, or task:regression if they are amounts"
-              .formatted(label, different));
+      throw label.refusal(
+          "%s: its %d different numbers look like codes; say task:classification if they are classes, or task:regression if they are amounts",
+          different);
     } else if (survey.holdsNumericCodes() || survey.holdsLiteralWords()) {
-      notes.warn(
-          "%s: its %d different values are read as quantities, so this is a regression; if they are classes, say task:classification, and otherwise task:regression"
-              .formatted(label, different));
+      label.warn(
+          "%s: its %d different values are read as quantities, so this is a regression; if they are classes, say task:classification, and otherwise task:regression",
+          different);
+    }
+  }
+
+  /** Asks whether classes that differ only in letter case are one. */
+  private void ofClasses(TableFile file, Field label) {
+    // A program lists every column of strings
+    boolean listed =
+        questions.accepted().isEmpty()
+            && request.listed(Kind.CATEGORY, file.names()).contains(label.position());
+    if (options.isLossless() && !listed) {
+      for (List<String> same :
+          Words.alikeGroups(label.vocabulary().words(), name -> name.toLowerCase(Locale.ROOT))) {
+        questions.ask(
+            label.name(),
+            "%s: %s and %s differ only in case"
+                .formatted(label, Escape.quoted(same.get(0)), Escape.quoted(same.get(1))),
+            "say %s if they are different classes, or ignore-case:true if they are one"
+                .formatted(label.argument(Kind.CATEGORY)),
+            "spell them alike if they are one class");
+      }
     }
   }
 
   /** Comes before {@link #ofColumns}. */
   void ofSplit(Fields fields, Rows rows, HeldOut division, List<TimeColumn> times) {
-    TestSplit split =
-        new TestSplit(
-            division,
-            options.split().map(Treatment.Method::argument),
-            options.splitBy(),
-            rows.keys());
-    leaks.checkSplit(raw(fields, rows, notes), split, times, !keys.isEmpty(), options.isLossless());
-    tell();
+    leaks.checkSplit(
+        raw(fields, rows, notes),
+        division,
+        rows.keys(),
+        times,
+        !keys.isEmpty(),
+        options.isLossless());
+  }
+
+  TableSummary summary(Cleaning cleaned, int minCount) {
+    ofUnsplit(cleaned);
+    return Summarizer.of(
+        cleaned.file(), cleaned.fields(), cleaned.rows().values(), request, minCount);
+  }
+
+  /** Checks rows that no split parts, such as those of a summary or of a sample of shards. */
+  void ofUnsplit(Cleaning cleaned) {
+    ofColumns(cleaned.fields(), cleaned.rows());
+    ofOutliers(cleaned.fields(), cleaned.rows(), false);
   }
 
   void ofColumns(Fields fields, Rows rows) {
@@ -179,7 +183,6 @@ final class TableReview {
     ImmutableLongArray groups =
         options.groupedBy().isPresent() ? rows.keys() : ImmutableLongArray.of();
     leaks.checkItems(table, groups, rows.sources());
-    tell();
   }
 
   /** Warns of outliers. A stored run's reading may leave out their rows, and gets the others. */
@@ -205,15 +208,6 @@ final class TableReview {
     return dropped.isEmpty() ? rows : rows.only(HeldOut.exactly(rows.size(), dropped).kept());
   }
 
-  void ofOutliers(Fields fields, Rows rows) {
-    ofOutliers(fields, rows, false);
-  }
-
-  void ofTestFile(Fields fields, Rows train, Rows test) {
-    leaks.checkTestFile(raw(fields, train, notes), test.values());
-    tell();
-  }
-
   /** Warns of placeholders in rows that cannot change how a model reads them. */
   static void ofFixedRows(Fields fields, Rows rows, Notes notes, Treatment recorded) {
     for (Placeholders.Found found : Placeholders.find(fields, rows, false)) {
@@ -223,57 +217,28 @@ final class TableReview {
     }
   }
 
-  LeakReview leaks() {
-    return leaks;
+  void ofTestFile(Fields fields, Rows train, Rows test) {
+    leaks.checkTestFile(raw(fields, train, notes), test.values());
   }
 
-  /** Returns the repeating keys that the split ignores, the likeliest first. */
-  List<KeyColumn> keys() {
-    return keys;
-  }
-
-  private void tell() {
-    leaks.doubts().forEach(notes::doubt);
-    leaks.warnings().forEach(notes::add);
+  TableFindings findings(Optional<String> timeColumn) {
+    return new TableFindings(notes, leaks, keys, timeColumn);
   }
 
   static RawTable raw(Fields fields, Rows rows, Notes notes) {
+    List<Field> texts = fields.all().stream().filter(field -> field.kind() == Kind.TEXT).toList();
+    IntFunction<RawColumn> column =
+        k -> {
+          int text = texts.indexOf(fields.all().get(k));
+          return new RawColumn(
+              fields.all().get(k),
+              k,
+              text < 0 ? List.of() : Lists.transform(rows.sparse(), cells -> cells.get(text)));
+        };
     return new RawTable(
         rows.values(),
         rows.lines(),
-        fields.ownInputs(notes).mapToObj(k -> column(fields, k, rows)).toList(),
-        column(fields, fields.inputs().size(), rows));
-  }
-
-  private static RawColumn column(Fields fields, int index, Rows rows) {
-    Field field = fields.all().get(index);
-    RawColumn.Origin learnt =
-        field.isGuessed() ? RawColumn.Origin.GUESS : RawColumn.Origin.ARGUMENT;
-    return new RawColumn(
-        field.name(),
-        index,
-        RawColumn.Type.valueOf(field.kind().name()),
-        field.vocabulary().words(),
-        field.learns() ? learnt : RawColumn.Origin.SCHEMA,
-        KeyName.of(field.name()).mayBeCode(),
-        placeholders(field),
-        field.kind() == Kind.TEXT ? texts(fields, field, rows) : List.of());
-  }
-
-  private static List<SparseCell> texts(Fields fields, Field field, Rows rows) {
-    int position =
-        fields.all().stream().filter(other -> other.kind() == Kind.TEXT).toList().indexOf(field);
-    return Lists.transform(rows.sparse(), cells -> cells.get(position));
-  }
-
-  private static Set<Double> placeholders(Field field) {
-    List<String> words = field.vocabulary().words();
-    return field.kind() == Kind.CATEGORY
-        ? IntStream.range(0, words.size())
-            .filter(k -> MissingValues.amongNumbers(words.get(k)))
-            .asDoubleStream()
-            .boxed()
-            .collect(Collectors.toSet())
-        : Set.copyOf(field.suspects());
+        fields.ownInputs(notes).mapToObj(column).toList(),
+        column.apply(fields.inputs().size()));
   }
 }

@@ -132,8 +132,8 @@ final class TableSplit {
       List<String> dates = all.stream().filter(TimeColumn::dates).map(TimeColumn::name).toList();
       if (!dates.isEmpty()) {
         throw notes.refusal(
-            "split:latest could follow the columns %s; name one, as with %s"
-                .formatted(Notes.some(dates), ReaderArgument.of("split-by", dates.get(0))));
+            "split:latest could follow the columns %s; name one, as with %s",
+            Notes.some(dates), ReaderArgument.of("split-by", dates.get(0)));
       }
       return fileOrder(rows);
     }
@@ -148,8 +148,8 @@ final class TableSplit {
     long unknown = values.stream().filter(Double::isNaN).count();
     if (unknown > 0) {
       notes.warn(
-          "%s has no time in %s; such rows count as the earliest"
-              .formatted(column, Phrases.count(unknown, "row")));
+          "%s has no time in %s; such rows count as the earliest",
+          column, Phrases.count(unknown, "row"));
     }
     return ImmutableDoubleArray.copyOf(
         values.stream().map(time -> Double.isNaN(time) ? Double.NEGATIVE_INFINITY : time));
@@ -161,8 +161,8 @@ final class TableSplit {
       StackedSeries series = StackedSeries.in(TableReview.raw(fields, rows, notes), rows.sources());
       if (!series.names().isEmpty()) {
         notes.info(
-            "the file is sorted by %s, so the test rows are the last ones of each value%s"
-                .formatted(String.join(" and ", series.names()), advice));
+            "the file is sorted by %s, so the test rows are the last ones of each value%s",
+            String.join(" and ", series.names()), advice);
         return series.progress();
       }
     }
@@ -213,8 +213,8 @@ final class TableSplit {
     int[] test = division.held();
     if (test.length == 0 || division.kept().length == 0) {
       throw notes.refusal(
-          "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share"
-              .formatted(test.length == 0 ? "test" : "training", grouped ? "groups" : "rows"));
+          "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share",
+          test.length == 0 ? "test" : "training", grouped ? "groups" : "rows");
     }
   }
 }

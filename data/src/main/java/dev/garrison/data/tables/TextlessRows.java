@@ -76,17 +76,16 @@ final class TextlessRows {
   void warn(Notes notes) {
     if (textless.omitsSource()) {
       if (emptyRows > 0 && textless.takesEmptyRows()) {
-        notes.warn(
-            "in %s, it %s".formatted(Phrases.count(emptyRows, "row"), textless.lackingClause()));
+        notes.warn("in %s, it %s", Phrases.count(emptyRows, "row"), textless.lackingClause());
       }
     } else if (emptyRows > 0 && textless.takesEmptyRows()) {
       notes.warn(
-          "has no word in %s in %s, unlike the training table, so the model that was trained without text answers there; the run's scores do not hold for it"
-              .formatted(textless.omittedNames(), Phrases.count(emptyRows, "row")));
+          "has no word in %s in %s, unlike the training table, so the model that was trained without text answers there; the run's scores do not hold for it",
+          textless.omittedNames(), Phrases.count(emptyRows, "row"));
     } else if (emptyRows > 0 && emptyRows == rows) {
       notes.warn(
-          "has no word in %s, from which the model draws conclusions; if the text is not known yet, leave its column out to get the model that was trained without text"
-              .formatted(textless.omittedNames()));
+          "has no word in %s, from which the model draws conclusions; if the text is not known yet, leave its column out to get the model that was trained without text",
+          textless.omittedNames());
     }
   }
 }

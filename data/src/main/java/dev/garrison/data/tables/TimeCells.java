@@ -3,17 +3,17 @@ package dev.garrison.data.tables;
 import com.google.common.collect.Range;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
-import dev.garrison.core.text.Escape;
 import dev.garrison.data.cells.TimeNames;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.tables.reading.Convention;
 import dev.garrison.data.tables.reading.Dates;
-import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.FileColumn;
 import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.data.tables.reading.MissingValues;
 import dev.garrison.data.tables.reading.NotationEvidence;
 import dev.garrison.data.tables.reading.NotationVote;
+import dev.garrison.data.tables.reading.NotationVote.Presumption;
 import dev.garrison.data.tables.reading.Numbers;
 import dev.garrison.data.tables.reading.Readings;
 import dev.garrison.data.tables.reading.Row;
@@ -26,15 +26,13 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** Reads a column's cells as times, whether or not the column is an input. One thread. */
-final class TimeCells {
+final class TimeCells extends FileColumn {
   private static final int MOST_COLUMNS = 4;
   private static final int SAMPLED = 50;
 
   /** From 1949 to 2064. */
   private static final Range<Double> SERIALS = Range.closed(18_000.0, 60_000.0);
 
-  private final TableFile file;
-  private final int position;
   private final boolean dates;
 
   /** Where a row's values have it already. */
@@ -55,14 +53,12 @@ final class TimeCells {
   }
 
   private TimeCells(TableFile file, Fields fields, int position, Map<Integer, Integer> quantities) {
-    this.file = file;
-    this.position = position;
-    List<Field> all = fields.all();
+    super(file, position);
     Integer index = quantities.get(position);
     input = index == null ? OptionalInt.empty() : OptionalInt.of(index);
     dates =
         input.isPresent()
-            ? all.get(input.getAsInt()).kind() == Kind.DATE
+            ? fields.all().get(input.getAsInt()).kind() == Kind.DATE
             : sample().stream().anyMatch(cell -> !Numbers.read(cell).isValid())
                 && 2 * sample().stream().filter(cell -> Dates.read(cell).isValid()).count()
                     > sample().size();
@@ -109,10 +105,6 @@ final class TimeCells {
         .toList();
   }
 
-  private String name() {
-    return file.names().get(position);
-  }
-
   /** Is to see each row that becomes an example. */
   void add(Row row) {
     if (input.isEmpty()) {
@@ -136,13 +128,8 @@ final class TimeCells {
     }
     NotationVote vote =
         NotationVote.of(IntStream.range(0, file.sources().count()).mapToObj(evidence::prevailing));
-    return ordered()
-        .or(
-            dates
-                ? vote.leader()
-                : vote.settle(
-                    new NotationVote.Presumption(
-                        Convention.FIRST, false, NotationVote.Fit.DOUBTFUL)));
+    Presumption point = new Presumption(Convention.FIRST, false, NotationVote.Fit.DOUBTFUL);
+    return ordered().or(dates ? vote.leader() : vote.settle(point));
   }
 
   private Convention ordered() {
@@ -177,16 +164,15 @@ final class TimeCells {
 
   /** Why the rows cannot be ordered by it, if they cannot. */
   Optional<String> problem(Rows rows) {
-    String column = "column " + Escape.excerpt(name());
+
     if (dates && ambiguous && !convention().isDecided()) {
       return Optional.of(
           "%s may begin with the day or with the month; say %s or %s"
-              .formatted(
-                  column, Convention.FIRST.argument(true), Convention.SECOND.argument(true)));
+              .formatted(this, Convention.FIRST.argument(true), Convention.SECOND.argument(true)));
     }
     return column(rows, false).varies()
         ? Optional.empty()
         : Optional.of(
-            column + " has no different dates or numbers for split:latest; give split-by another");
+            this + " has no different dates or numbers for split:latest; give split-by another");
   }
 }

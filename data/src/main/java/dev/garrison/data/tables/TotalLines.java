@@ -9,9 +9,7 @@ import dev.garrison.data.tables.inference.ColumnSurvey;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.Kind;
-import dev.garrison.data.tables.reading.Mistake;
 import dev.garrison.data.tables.reading.Notes;
-import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.RowCount;
 import dev.garrison.data.tables.reading.TableFile;
 import java.util.ArrayList;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Finds the totals of a table with empty cells before it is read, since the empty cells of totals
@@ -51,7 +50,7 @@ final class TotalLines {
         fields = columns.apply(file);
       }
       try (TableFile file = opener.get()) {
-        return in(file, fields, Long.MAX_VALUE, strict, notes);
+        return in(file, fields, Integer.MAX_VALUE, strict, notes);
       }
     } catch (UserException refusedByTheReadingToo) {
       // The reading that follows gives the refusal, with the notes that explain it
@@ -61,13 +60,12 @@ final class TotalLines {
 
   /** The same for a shard that is small enough. Its first rows decide what its columns hold. */
   static ImmutableSet<Long> inShard(TableFile file, String label, Notes notes) {
-    List<Field> all = new ArrayList<>();
-    for (int k = 0; k < file.names().size(); k++) {
-      if (!file.isNested(k)) {
-        all.add(ColumnSurvey.ofFirstRows(file, k));
-      }
-    }
-    all.sort(Comparator.comparing(field -> field.name().equals(label)));
+    List<Field> all =
+        IntStream.range(0, file.names().size())
+            .filter(k -> !file.isNested(k))
+            .mapToObj(k -> ColumnSurvey.ofFirstRows(file, k))
+            .sorted(Comparator.comparing(field -> field.name().equals(label)))
+            .toList();
     return all.isEmpty()
         ? ImmutableSet.of()
         : in(file, new Fields(all, ImmutableList.of()), MAX_SHARD_CELLS / all.size(), true, notes);
@@ -75,7 +73,21 @@ final class TotalLines {
 
   private static ImmutableSet<Long> in(
       TableFile file, Fields fields, long maxRows, boolean strict, Notes notes) {
-    Rows rows = read(file, fields, maxRows);
+    // The word "Total" may stand in a column of numbers or dates, and the label may be empty
+    List<double[]> values = new ArrayList<>();
+    ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
+    file.wholeRows()
+        .limit(maxRows + 1)
+        .forEach(row -> {
+          values.add(
+              fields.all().stream()
+                  .mapToDouble(
+                      field -> field.kind() == Kind.TEXT ? Double.NaN : field.readOrNaN(row))
+                  .toArray());
+          lines.add(row.line());
+          RowCount.checkRoom(values.size(), fields.all().size(), file.notes());
+        });
+    Rows rows = new Rows(values, lines.build(), ImmutableLongArray.of(), List.of());
     Optional<Subtotals.Found> totals =
         rows.size() == 0 || rows.size() > maxRows
             ? Optional.empty()
@@ -93,40 +105,7 @@ final class TotalLines {
 
   private static boolean hasEmptyCell(Supplier<TableFile> opener) {
     try (TableFile file = opener.get()) {
-      for (Row row = file.next(); row != null; row = file.next()) {
-        if (row.filled() < row.width()) {
-          return true;
-        }
-      }
-      return false;
-    }
-  }
-
-  /** Reads all whole rows, also those without a label. */
-  private static Rows read(TableFile file, Fields fields, long maxRows) {
-    List<double[]> values = new ArrayList<>();
-    ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
-    for (Row row = file.next(); row != null && values.size() <= maxRows; row = file.next()) {
-      if (row.width() == file.names().size()) {
-        double[] raw = new double[fields.all().size()];
-        for (int k = 0; k < raw.length; k++) {
-          raw[k] = value(fields.all().get(k), row);
-        }
-        values.add(raw);
-        lines.add(row.line());
-        RowCount.checkRoom(values.size(), raw.length, file.notes());
-      }
-    }
-
-    return new Rows(values, lines.build(), ImmutableLongArray.of());
-  }
-
-  private static double value(Field field, Row row) {
-    try {
-      return field.kind() == Kind.TEXT || field.lacks(row) ? Double.NaN : field.read(row);
-    } catch (Mistake unreadable) {
-      // The word "Total" may stand in a column of numbers or dates
-      return Double.NaN;
+      return file.rows().anyMatch(row -> row.filled() < row.width());
     }
   }
 }

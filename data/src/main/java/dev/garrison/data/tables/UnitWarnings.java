@@ -5,7 +5,6 @@ import dev.garrison.data.tables.reading.Mapping;
 import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.PersonKeys;
 import dev.garrison.data.tables.reading.PrivateRecords;
-import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.data.tables.reading.TableRequest;
@@ -14,7 +13,6 @@ import dev.garrison.data.tables.reading.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Checks a privacy budget's unit against a table. It needs no schema, and so no server. */
 public final class UnitWarnings {
@@ -31,7 +29,7 @@ public final class UnitWarnings {
       if (file.names().find(Words.tidy(unit)).isEmpty()) {
         found.warn(UnitColumn.missing(file, unit));
       } else {
-        forEachRow(file, new UnitColumn(file, unit, found)::checkSpelling);
+        file.wholeRows().forEach(new UnitColumn(file, unit, found)::checkSpelling);
       }
     }
     return found.lines();
@@ -45,7 +43,7 @@ public final class UnitWarnings {
   public static Map<String, Integer> repeatedKeys(TableRequest request, TableOptions options) {
     try (TableFile file = open(request, options, Optional.empty())) {
       PersonKeys persons = new PersonKeys(file.names(), Optional.empty());
-      forEachRow(file, persons::add);
+      file.wholeRows().forEach(persons::add);
       return persons.repeated();
     }
   }
@@ -60,13 +58,5 @@ public final class UnitWarnings {
         true,
         Mapping.of(options.mapping()),
         Notes.unlogged(request.file()));
-  }
-
-  private static void forEachRow(TableFile file, Consumer<Row> action) {
-    for (Row row = file.next(); row != null; row = file.next()) {
-      if (row.width() == file.names().size()) {
-        action.accept(row);
-      }
-    }
   }
 }

@@ -81,9 +81,8 @@ class TableLeaksTest {
         TableFindings found = findings(table.write(folder), "");
         if (!found.doubts().isEmpty()
             || !found.chosenSplit().reasons().isEmpty()
-            || !found.review().warnings().isEmpty()) {
-          alarms.add(
-              table + " of seed " + seed + ": " + found.doubts() + found.review().warnings());
+            || !found.warnings().isEmpty()) {
+          alarms.add(table + " of seed " + seed + ": " + found.doubts() + found.warnings());
         }
       }
     }

@@ -16,6 +16,7 @@ import dev.garrison.data.tables.TableCache;
 import dev.garrison.data.tables.TableFindings;
 import dev.garrison.data.tables.inference.ShardOrigin;
 import dev.garrison.data.tables.reading.BinaryCells;
+import dev.garrison.data.tables.reading.KeyName;
 import dev.garrison.data.tables.reading.TableFormat;
 import dev.garrison.data.votes.Vote;
 import dev.garrison.deploy.remote.Distribution;
@@ -133,11 +134,11 @@ public final class SparkLibrary {
   }
 
   public boolean namesPersons(String column) {
-    return TableFindings.isNamedAsKey(column) && !TableFindings.isNamedAsCode(column);
+    return KeyName.of(column) == KeyName.CERTAIN || KeyName.of(column) == KeyName.OWNER;
   }
 
   public boolean mayGroupRows(String column) {
-    return TableFindings.isNamedAsKey(column) || TimeNames.isNamedAsTime(column);
+    return KeyName.of(column) != KeyName.NONE || TimeNames.isNamedAsTime(column);
   }
 
   public boolean namesDates(String column) {

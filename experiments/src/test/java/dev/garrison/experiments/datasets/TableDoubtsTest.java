@@ -53,11 +53,11 @@ class TableDoubtsTest {
   void aKeyIsNamedUntilTheSplitFollowsIt(String name, String key) {
     Path file = visits(name, key);
     TableFindings found = findings(file, "split:random");
-    assertEquals(name, found.key().orElseThrow().column());
-    assertEquals(100, found.key().orElseThrow().groups());
+    assertEquals(name, found.keys().getFirst().column());
+    assertEquals(100, found.keys().getFirst().groups());
     assertEquals(1, found.doubts().size());
     Tables.assertSays(ShellWords.quoted("split-by:" + name), found.doubts());
-    assertEquals(found.key(), findings(file, "split:random,drop:" + name).key());
+    assertEquals(found.doubts(), findings(file, "split:random,drop:" + name).doubts());
     assertEquals(name, findings(file, "drop:" + name).chosenSplit().arguments().get("split-by"));
     assertEquals(List.of(), findings(file, "split-by:" + name).doubts());
   }

@@ -2,7 +2,10 @@ package dev.garrison.data.tables.inference;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.cells.DurationCell;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.KeyName;
@@ -14,10 +17,7 @@ import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.Words;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
@@ -36,9 +36,9 @@ final class ColumnAdvice {
 
   private ColumnAdvice() {}
 
-  static void onNumbers(Field field, double[] values, Notes notes) {
+  static void onNumbers(Field field, double[] values) {
     if (identifies(field.name(), values) || nearlyIdentifies(field.name(), values)) {
-      identifier(field, notes);
+      identifier(field);
     }
   }
 
@@ -63,17 +63,15 @@ final class ColumnAdvice {
     return words >= MANY && words >= 0.9 * rows;
   }
 
-  static void onWords(Fields fields, Field field, int rows, Notes notes) {
+  static void onWords(Fields fields, Field field, int rows) {
     boolean label = field.equals(fields.label());
     List<String> words = field.vocabulary().words();
     String noun = label ? "classes" : "categories";
     List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
     Optional<String> odd = words.stream().filter(word -> !Layout.isValue(word)).findFirst();
     if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
-      notes.warnOfColumn(
-          field.name(),
+      field.warn(
           "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s",
-          field,
           words.size(),
           noun,
           Escape.quoted(odd.get()),
@@ -82,59 +80,59 @@ final class ColumnAdvice {
               : "write them without units and list other words in missing-values",
           label ? "" : field.argument(Kind.DROP).within("; if it is an identifier, say %s"));
     } else if (!label && !field.isComputed() && identifies(words.size(), rows)) {
-      identifier(field, notes);
+      identifier(field);
     }
     List<String> merged = field.vocabulary().merged();
     if (!merged.isEmpty()) {
-      notes.infoOnColumn(
-          field.name(),
+      field.info(
           "%s: reads %s%s",
-          field,
           Notes.some(merged),
           field
               .argument(Kind.CATEGORY)
               .within("; %s keeps upper and lower case apart")
               .onlyIf(field.vocabulary().mergedCases()));
     }
-    Map<String, List<String>> spellings = new LinkedHashMap<>();
-    for (String word : ImmutableList.sortedCopyOf(words)) {
-      String bare = CharMatcher.is('.').trimTrailingFrom(Normalizer.normalize(word, Form.NFKC));
-      spellings
-          .computeIfAbsent(Words.alike(bare), key -> new ArrayList<>())
-          .add(Escape.quoted(word));
-    }
     List<String> pairs =
-        spellings.values().stream()
-            .filter(group -> group.size() > 1)
-            .map(group -> String.join(" and ", group))
+        Words.alikeGroups(ImmutableList.sortedCopyOf(words), ColumnAdvice::bare).stream()
+            .map(group -> String.join(" and ", Lists.transform(group, Escape::quoted)))
             .toList();
     if (!pairs.isEmpty()) {
-      notes.warnOfColumn(
-          field.name(),
+      field.warn(
           "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema",
-          field,
-          Notes.some(pairs),
-          noun);
+          Notes.some(pairs), noun);
     }
     words.stream()
         .filter(label ? MissingValues::amongNumbers : MissingValues::amongWords)
         .findFirst()
         .ifPresent(word ->
-            notes.infoOnColumn(
-                field.name(),
+            field.info(
                 "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
-                field,
-                Escape.quoted(word),
-                noun,
-                fields.missingValuesWith(word)));
+                Escape.quoted(word), noun, fields.missingValuesWith(word)));
   }
 
-  private static void identifier(Field field, Notes notes) {
-    notes.warnOfColumn(
-        field.name(),
+  private static void identifier(Field field) {
+    field.warn(
         "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s%s",
-        field,
-        field.argument(Kind.DROP),
-        field.textRemedy());
+        field.argument(Kind.DROP), field.textRemedy());
+  }
+
+  private static String bare(String word) {
+    return Words.alike(CharMatcher.is('.').trimTrailingFrom(Normalizer.normalize(word, Form.NFKC)));
+  }
+
+  static void onDurations(ColumnSurvey column) {
+    List<String> cells = column.firstWords();
+    Optional<String> stray = DurationCell.stray(cells);
+    if (cells.size() > MANY && (stray.isPresent() || DurationCell.areNoTimesOfDay(cells))) {
+      column.warn(
+          "%s is read as words; if it holds durations, %ssay %s",
+          stray.map(cell -> "correct cells like " + Escape.quoted(cell) + " and ").orElse(""),
+          column.argument(Kind.NUMBER));
+    }
+  }
+
+  static UserException tooLarge(Field field) {
+    return field.refusal(
+        "%s: its numbers are too large to compute with; correct them, or list placeholders in missing-values");
   }
 }

@@ -46,16 +46,13 @@ public record ColumnSummary(
 
   /** Of a column of numbers, which may be empty. */
   public static ColumnSummary of(String name, Stats values) {
-    return values.count() == 0
-        ? withheld(name)
-        : new ColumnSummary(
-            name,
-            Kind.NUMBER,
-            Ints.saturatedCast(values.count()),
-            values.mean(),
-            values.populationStandardDeviation(),
-            "",
-            ImmutableMap.of());
+    if (values.count() == 0) {
+      return withheld(name);
+    }
+    int count = Ints.saturatedCast(values.count());
+    double deviation = values.populationStandardDeviation();
+    return new ColumnSummary(
+        name, Kind.NUMBER, count, values.mean(), deviation, "", ImmutableMap.of());
   }
 
   static ColumnSummary read(UserJson json) {

@@ -3,7 +3,9 @@ package dev.garrison.data.tables.inference;
 import com.google.common.base.CharMatcher;
 import dev.garrison.data.sparse.Tokenizer;
 import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.FileColumn;
 import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Measures;
 import dev.garrison.data.tables.reading.MissingValues;
 import dev.garrison.data.tables.reading.Numbers;
 import dev.garrison.data.tables.reading.Readings;
@@ -12,12 +14,13 @@ import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.ValueParser;
 import dev.garrison.data.tables.reading.Vocabulary;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Sees all cells of a column, in constant memory, and says what it holds. One thread. */
-public final class ColumnSurvey {
+public final class ColumnSurvey extends FileColumn {
   private static final int MOST_NUMBERED_CLASSES = 20;
 
   private static final int MIN_LEVEL_ROWS = 5;
@@ -30,7 +33,7 @@ public final class ColumnSurvey {
   private final ValueParser asDates;
   private final Predicate<String> missing;
   private final boolean literal;
-  private final char separator;
+
   private final Optional<Kind> stated;
   private final double[] distinct = new double[MOST_NUMBERED_CLASSES + 1];
   private int distinctCount;
@@ -51,12 +54,12 @@ public final class ColumnSurvey {
   private double previous;
 
   ColumnSurvey(TableFile file, int position, Predicate<String> missing) {
-    String name = file.names().get(position);
+    super(file, position);
     asNumbers = new ValueParser(file, position, name, false);
     asNumbers.durations().learn();
     asDates = new ValueParser(file, position, name, true);
     this.missing = missing;
-    separator = file.separator();
+
     stated = file.statedKind(position);
     literal = file.format().literal();
   }
@@ -65,17 +68,17 @@ public final class ColumnSurvey {
   public static Field ofFirstRows(TableFile file, int position) {
     Predicate<String> missing = MissingValues::amongNumbers;
     ColumnSurvey survey = new ColumnSurvey(file, position, missing);
-    file.sample().forEach(row -> survey.add(row, position));
+    file.sample().forEach(survey::add);
     return survey.kind() == Kind.NUMBER
         ? Field.ofValues(survey.asNumbers, missing, true)
-        : Field.ofWords(position, file.names().get(position), missing, new Vocabulary(true), true);
+        : Field.ofWords(survey, survey.name, missing, new Vocabulary(true), true);
   }
 
   /** Returns whether the cell is a word. */
-  boolean add(Row row, int position) {
+  boolean add(Row row) {
     String cell = row.cell(position);
     filled += cell.isEmpty() ? 0 : 1;
-    if (Numbers.isLiteral(cell, separator)) {
+    if (Numbers.isLiteral(cell, file.separator())) {
       plain++;
     } else if (!MissingValues.isLiteral(cell)) {
       literalWords++;
@@ -217,5 +220,15 @@ public final class ColumnSurvey {
   /** Whether its words are like EU and AS, among which NA is a place. */
   boolean holdsTwoLetterCodes() {
     return words > 0 && codes;
+  }
+
+  /** Returns the different words among the file's first rows. */
+  List<String> firstWords() {
+    return Measures.wordsIn(file.sample(), position, missing);
+  }
+
+  @Override
+  public String toString() {
+    return file.names().isNameless(position) ? "column " + position : super.toString();
   }
 }

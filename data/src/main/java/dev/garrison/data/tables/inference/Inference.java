@@ -47,6 +47,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Goes through a table without a schema, and decides what becomes of each column. */
 public final class Inference {
@@ -84,7 +85,7 @@ public final class Inference {
   private final SetMultimap<Integer, Integer> words = HashMultimap.create();
 
   /** Columns of amounts or dates, in which a minority of the sources may have unreadable cells. */
-  private final Set<String> tolerant = new HashSet<>();
+  private final Set<Integer> tolerant = new HashSet<>();
 
   private final Optional<SourceColumn> source;
   private Optional<SourceVote> vote = Optional.empty();
@@ -100,11 +101,13 @@ public final class Inference {
   private boolean dropsCounters;
 
   private long rows;
-  private boolean summarizes;
+  private final boolean summarizes;
   private boolean sharded;
   private ShardOrigin origin = ShardOrigin.FILES;
 
-  public Inference(TableFile file, TableRequest request, TableOptions options) {
+  /** Takes whether the fields are for a summary, which has no marks of missing numbers. */
+  public Inference(TableFile file, TableRequest request, TableOptions options, boolean summarizes) {
+    this.summarizes = summarizes;
     this.options = options;
     this.file = file;
     this.request = request;
@@ -120,12 +123,6 @@ public final class Inference {
         IntStream.range(0, names.size())
             .mapToObj(k -> new ColumnSurvey(file, k, missing.inNumbers()))
             .toList();
-  }
-
-  /** Finds the fields of a summary, which has no marks of missing numbers. */
-  public Inference ofSummary() {
-    summarizes = true;
-    return this;
   }
 
   /** Finds the fields of a sample of shards. */
@@ -211,7 +208,7 @@ public final class Inference {
             .filter(k -> k != label && declared.get(k) != Kind.DROP && !isSource(k))
             .boxed()
             .collect(Collectors.partitioningBy(this::isProse));
-    byProse.get(true).forEach(k -> notes.addProse(names.get(k)));
+    byProse.get(true).forEach(k -> notes.prose().add(names.get(k)));
     if (byProse.values().stream().flatMap(List::stream).allMatch(this::isUnusable)) {
       for (int k : byProse.get(true)) {
         declared.put(k, Kind.TEXT);
@@ -268,12 +265,10 @@ public final class Inference {
     }
     declared.put(k, Kind.CATEGORY);
     categories.put(k, flood.categories());
-    notes.warnOfColumn(
-        names.get(k),
-        "column %s holds categories, except in %s, whose many other words count as none; correct them, or say %s if it holds free text",
-        names.get(k),
-        Notes.sources(flood.sources()),
-        ListArgument.of("text", names.get(k)));
+    ColumnSurvey column = surveys.get(k);
+    column.warn(
+        "%s holds categories, except in %s, whose many other words count as none; correct them, or say %s if it holds free text",
+        Notes.sources(flood.sources()), column.argument(Kind.TEXT));
   }
 
   /** Returns whether most sources have outvoted a row's kind of label. */
@@ -295,7 +290,7 @@ public final class Inference {
   private void allowUnits(int k) {
     boolean asked = declared.get(k) == Kind.NUMBER;
     if (!file.format().literal() && (asked || (!options.isolated() && !declared.containsKey(k)))) {
-      List<String> cells = firstWords(k);
+      List<String> cells = surveys.get(k).firstWords();
       Optional<String> days = Optional.of(DurationUnit.DAYS.inSchema());
       (options.isolated()
               ? Measures.commonUnit(cells)
@@ -326,10 +321,6 @@ public final class Inference {
         .findFirst();
   }
 
-  private List<String> firstWords(int k) {
-    return Measures.wordsIn(file.sample(), k, missing.inNumbers());
-  }
-
   /** Returns whether the user has left it open what becomes of a column. */
   private boolean isUndecided(int k) {
     return switch (origin) {
@@ -350,7 +341,11 @@ public final class Inference {
         leaveOutKey(key, key.equals(keys.getFirst()));
       }
     }
-    keys = keys.stream().filter(key -> !namesFewThings(key)).toList();
+    // New rows will have the same few things
+    keys =
+        keys.stream()
+            .filter(key -> !namesThings(key) || key.groups() >= KeyColumn.MIN_GROUPS)
+            .toList();
     if (summarizes) {
       return;
     } else if (options.groupedBy().isPresent()) {
@@ -375,7 +370,6 @@ public final class Inference {
    */
   private void leaveOutKey(KeyColumn key, boolean first) {
     int k = key.position();
-    String name = names.get(k);
     boolean isTime =
         options.splitBy().isPresent() && names.resolve("split-by", options.splitBy().get()) == k;
     if (!isUndecided(k) || isTime) {
@@ -405,18 +399,17 @@ public final class Inference {
         !summarizes
             && (!splits || key.groups() < KeyColumn.MIN_GROUPS)
             && key.groups() <= TableLimits.CATEGORIES;
-    if (namesFewThings(key) || (unused && namesThings(key))) {
+    if (namesThings(key) && (unused || key.groups() < KeyColumn.MIN_GROUPS)) {
       declared.put(k, Kind.CATEGORY);
     } else if (key.name() != KeyName.NONE || listed || (summarizes && unusable)) {
       declared.put(k, Kind.DROP);
       tellOfKey(k);
     } else if (summarizes) {
-      notes.warnOfPrivacy(
-          name,
-          "column %s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s",
-          name,
-          ReaderArgument.of("split-by", name),
-          ListArgument.of(kind(k).argument(), name));
+      ColumnSurvey column = surveys.get(k);
+      notes.add(
+          column.privacyWarning(
+              "%s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s",
+              ReaderArgument.of("split-by", column.name()), column.argument(kind(k))));
     }
   }
 
@@ -427,27 +420,17 @@ public final class Inference {
         && key.repeats();
   }
 
-  /** Returns whether a key has too few values for a split, so that new rows will have them too. */
-  private boolean namesFewThings(KeyColumn key) {
-    return namesThings(key) && key.groups() < KeyColumn.MIN_GROUPS;
-  }
-
   private void tellOfKey(int k) {
-    String name = names.get(k);
+    ColumnSurvey column = surveys.get(k);
     if (summarizes && !sharded) {
-      notes.warnOfColumn(
-          name,
-          "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s",
-          name,
-          ReaderArgument.of("split-by", name),
-          keeping(k));
+      column.warn(
+          "%s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s",
+          ReaderArgument.of("split-by", column.name()), keeping(k));
       return;
     }
-    notes.leaveOut(name, "the key of a person or device");
-    notes.infoOnColumn(
-        name,
-        "column %s looks like the key of a person or device, and is left out%s",
-        name,
+    notes.leaveOut(column.name(), "the key of a person or device");
+    column.info(
+        "%s looks like the key of a person or device, and is left out%s",
         origin == ShardOrigin.FILES ? keeping(k) : "");
   }
 
@@ -473,7 +456,7 @@ public final class Inference {
   private List<Field> marks(List<Field> inputs) {
     return inputs.stream()
         .filter(input -> input.kind().isQuantity() && gaps(input) >= MARKED_FROM)
-        .map(Field::mark)
+        .map(input -> input.mark(List.of()))
         .filter(mark -> names.find(mark.name()).isEmpty())
         .toList();
   }
@@ -486,14 +469,13 @@ public final class Inference {
   }
 
   private List<Field> dateParts(List<Field> inputs) {
-    List<Field> parts = new ArrayList<>();
-    for (Field input : inputs) {
-      for (DatePart part : DatePart.values()) {
-        if (input.kind() == Kind.DATE && names.find(part.column(input.name())).isEmpty()) {
-          parts.add(input.part(part, new Vocabulary(true)));
-        }
-      }
-    }
+    List<Field> parts =
+        inputs.stream()
+            .filter(input -> input.kind() == Kind.DATE)
+            .flatMap(date ->
+                Stream.of(DatePart.values()).map(part -> date.part(part, new Vocabulary(true))))
+            .filter(part -> names.find(part.name()).isEmpty())
+            .toList();
     if (parts.isEmpty()) {
       notes.info(NO_DATES);
     }
@@ -508,15 +490,15 @@ public final class Inference {
         Kind earlier = declared.put(names.resolve(kind.argument(), name, last), kind);
         if (earlier != null && earlier != kind) {
           throw notes.refusal(
-              "column %s is given to both %s and %s; choose one"
-                  .formatted(name, earlier.argument(), kind.argument()));
+              "column %s is given to both %s and %s; choose one",
+              name, earlier.argument(), kind.argument());
         }
       }
     }
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
       throw notes.refusal(
-          "argument label is missing; name the column to predict with label:NAME or label:last (%s)"
-              .formatted(names.describe()));
+          "argument label is missing; name the column to predict with label:NAME or label:last (%s)",
+          names.describe());
     }
     int label = names.resolve("label", request.label(), last);
     // No test row's group occurs in training, so a model can learn nothing from it
@@ -551,7 +533,7 @@ public final class Inference {
         for (int k : kept) {
           long present = surveys.get(k).present();
           long dates = surveys.get(k).dates();
-          boolean word = surveys.get(k).add(row, k);
+          boolean word = surveys.get(k).add(row);
           if (vote.isPresent() && surveys.get(k).present() > present) {
             vote.get().add(row, k, word, surveys.get(k).dates() > dates);
             if (options.readsBySource() && (word || floods.containsKey(k))) {
@@ -585,106 +567,71 @@ public final class Inference {
       return;
     }
     if ((first == label || second == label) && !file.format().literal()) {
-      throw notes.refusal("%s; rename one, or say drop:%d".formatted(twice, input));
+      throw notes.refusal("%s; rename one, or say drop:%d", twice, input);
     }
     notes.infoOnColumn(names.get(second), "%s; the second is called %s", twice, names.get(second));
   }
 
   private Kind guess(int k) {
-
-    ColumnSurvey survey = surveys.get(k);
-    if (survey.kind() == Kind.CATEGORY && !file.format().literal()) {
-      adviseOnDurations(k);
+    ColumnSurvey column = surveys.get(k);
+    if (column.kind() == Kind.CATEGORY && !file.format().literal()) {
+      ColumnAdvice.onDurations(column);
     }
     if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
-      tellOfIdentifier(k);
+      notes.leaveOut(column.name(), tellOfIdentifier(k));
       return Kind.DROP;
     } else if (file.format().literal()) {
-      return survey.kind();
-    }
-    String name = names.get(k);
-    String column = "column " + (names.isNameless(k) ? k : name);
-    if (isSpare(k) || (survey.isEmpty() && request.missing() != TableInputs.Missing.REFUSE)) {
-      notes.infoOnColumn(name, "%s is empty, and is left out", column);
-      notes.leaveOut(name, "empty");
+      return column.kind();
+    } else if (isSpare(k)
+        || (column.isEmpty() && request.missing() != TableInputs.Missing.REFUSE)) {
+      column.info("%s is empty, and is left out");
+      notes.leaveOut(column.name(), "empty");
       return Kind.DROP;
     } else if (isIndex(k)) {
       notes.info(column + " is a row index, and is left out" + keeping(k));
-      notes.leaveOut(name, "a row index");
+      notes.leaveOut(column.name(), "a row index");
       return Kind.DROP;
-    } else if (survey.kind() == Kind.CATEGORY && survey.apparentKind() != Kind.CATEGORY) {
-      notes.warnOfColumn(
-          name,
-          "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %3$s",
-          column,
-          survey.apparentKind().argument(),
-          ListArgument.of(survey.apparentKind().argument(), name));
-    } else if (kind(k) != survey.kind()) {
-      notes.infoOnColumn(name, "%s mixes numbers with codes, and is read as categories", column);
-      return kind(k);
-    } else if (survey.holdsNumericCodes()) {
-      notes.warnOfColumn(
-          name,
+    } else if (column.kind() == Kind.CATEGORY && column.apparentKind() != Kind.CATEGORY) {
+      column.warn(
+          "%s is stored as text, so it is read as categories; if it holds %ss, say %s",
+          column.apparentKind().argument(), column.argument(column.apparentKind()));
+    } else if (kind(k) != column.kind()) {
+      column.info("%s mixes numbers with codes, and is read as categories");
+    } else if (column.holdsNumericCodes()) {
+      column.warn(
           "%s has leading zeros, but is read as quantities; if it holds codes, say %s",
-          column,
-          ListArgument.of("category", name));
-    } else if (survey.kind() == Kind.DATE) {
-      notes.infoOnColumn(
-          name,
+          column.argument(Kind.CATEGORY));
+    } else if (column.kind() == Kind.DATE) {
+      column.info(
           "%s holds dates, which are read as days; %s makes each a category",
-          column,
-          ListArgument.of("category", name));
+          column.argument(Kind.CATEGORY));
     }
-    return survey.kind();
+    return kind(k);
   }
 
-  private void adviseOnDurations(int k) {
-    List<String> cells = firstWords(k);
-    Optional<String> stray = DurationCell.stray(cells);
-    if (cells.size() > ENOUGH && (stray.isPresent() || DurationCell.areNoTimesOfDay(cells))) {
-      notes.warnOfColumn(
-          names.get(k),
-          "column %s is read as words; if it holds durations, %ssay %s",
-          names.get(k),
-          stray.map(cell -> "correct cells like " + Escape.quoted(cell) + " and ").orElse(""),
-          ListArgument.of("number", names.get(k)));
-    }
-  }
-
-  private void tellOfIdentifier(int k) {
-    String name = names.get(k);
-    List<String> cells = firstWords(k);
+  /** Returns what the column is taken for. */
+  private String tellOfIdentifier(int k) {
+    ColumnSurvey column = surveys.get(k);
+    List<String> cells = column.firstWords();
     if (Measures.prevail(cells)) {
-      notes.leaveOut(name, "numbers with units");
-      notes.warnOfColumn(
-          name,
-          "column %s is left out, since cells like %s have units; if it holds quantities, %s",
-          name,
+      column.warn(
+          "%s is left out, since cells like %s have units; if it holds quantities, %s",
           Escape.quoted(cells.get(0)),
           Measures.commonUnit(cells).isPresent()
-              ? ListArgument.of("number", name).within("say %s")
+              ? column.argument(Kind.NUMBER).within("say %s")
               : "write them all in one unit and list other words in missing-values");
-    } else if (options.text().isPresent() && surveys.get(k).holdsProse()) {
-      notes.leaveOut(name, "free text");
-      notes.infoOnColumn(
-          name,
-          "column %s holds free text, and is left out, since the argument text does not list it",
-          name);
+      return "numbers with units";
+    } else if (options.text().isPresent() && column.holdsProse()) {
+      column.info("%s holds free text, and is left out, since the argument text does not list it");
+      return "free text";
     } else if (isProse(k)) {
-      notes.leaveOut(name, "free text");
-      notes.warnOfColumn(
-          name,
-          "column %s holds free text, and is left out; to learn from its words, say %s",
-          name,
-          ListArgument.of("text", name));
-    } else {
-      notes.leaveOut(name, "an identifier or free text");
-      notes.infoOnColumn(
-          name,
-          "column %s looks like an identifier or free text, and is left out%s",
-          name,
-          keeping(k));
+      column.warn(
+          "%s holds free text, and is left out; to learn from its words, say %s",
+          column.argument(Kind.TEXT));
+      return "free text";
     }
+    column.info("%s looks like an identifier or free text, and is left out%s", keeping(k));
+    return "an identifier or free text";
   }
 
   private boolean isIdentifier(int k) {
@@ -752,13 +699,9 @@ public final class Inference {
                     : Kind.NUMBER));
     if (kind == Kind.DROP || kind == Kind.DATE || kind == Kind.TEXT || kind != task.orElse(kind)) {
       throw notes.refusal(
-          "column %s is the label; take it out of %s".formatted(names.get(label), kind.argument()));
+          "column %s is the label; take it out of %s", names.get(label), kind.argument());
     }
     return kind;
-  }
-
-  private boolean isTypedText(int k) {
-    return file.statedKind(k).equals(Optional.of(Kind.CATEGORY));
   }
 
   private Field field(int k, Kind kind, boolean isLabel) {
@@ -768,20 +711,21 @@ public final class Inference {
       file.checkFlat(k);
       int buckets = options.textBuckets().orElse(TextHashing.DEFAULT_BUCKETS);
       return Field.ofText(
-          file, k, new Column.Text(names.get(k), buckets, TextHashing.REVISION), true);
+          survey, new Column.Text(names.get(k), buckets, TextHashing.REVISION), true);
     } else if (kind != Kind.CATEGORY) {
       if (!sharded && !declared.containsKey(k) && request.guessesCells()) {
         survey.parser(kind).bySource().ifPresent(SourceNotation::leaveDatesOpen);
         if (survey.holdsLiteralWords() && (survey.hasUnits() || !survey.holdsManyNumbers())) {
-          tolerant.add(names.get(k));
+          tolerant.add(k);
         }
       }
       return Field.ofValues(
           survey.parser(kind), kind == Kind.DATE ? missing.inDates() : missing.inNumbers(), true);
     }
+    boolean typedText = file.statedKind(k).equals(Optional.of(Kind.CATEGORY));
     Predicate<String> usual;
     // A typed file has nulls for missing strings, so the others count as they are
-    if (!markers || (isTypedText(k) && !options.isolated())) {
+    if (!markers || (typedText && !options.isolated())) {
       usual = String::isEmpty;
     } else if (kind(k) == Kind.NUMBER && !declared.containsKey(k)) {
       usual = MissingValues::amongNumbers;
@@ -791,16 +735,14 @@ public final class Inference {
               MissingValues.amongWords(cell)
                   && !(cell.equals("NA") && survey.holdsTwoLetterCodes());
     }
-    if (isTypedText(k) && request.missingValues().isEmpty()) {
-      Optional<String> marker =
-          file.sampled(k).filter(cell -> !cell.isEmpty() && usual.test(cell)).findFirst();
-      if (marker.isPresent()) {
-        notes.warnOfColumn(
-            names.get(k),
-            "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
-            names.get(k),
-            Escape.quoted(marker.get()));
-      }
+    if (typedText && request.missingValues().isEmpty()) {
+      file.sampled(k)
+          .filter(cell -> !cell.isEmpty() && usual.test(cell))
+          .findFirst()
+          .ifPresent(marker ->
+              survey.warn(
+                  "%s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
+                  Escape.quoted(marker)));
     }
     boolean ignoresCase =
         isLabel
@@ -811,7 +753,7 @@ public final class Inference {
         ignoresCase
             ? Vocabulary.ignoringCase(caseless(k))
             : new Vocabulary(file.format().literal());
-    Field field = Field.ofWords(k, names.get(k), missing.inWords(usual), vocabulary, true);
+    Field field = Field.ofWords(survey, names.get(k), missing.inWords(usual), vocabulary, true);
     Set<Integer> kept = categories.get(k);
     if (kept != null) {
       field.learnOnly(word -> kept.contains(word.hashCode()));

@@ -90,7 +90,8 @@ public final class KeyColumn {
   void add(Row row) {
     String cell = row.cell(position);
     if (MissingValues.amongNumbers(cell)) {
-      members.add(- ++blanks);
+      blanks++;
+      members.add(-blanks);
       return;
     }
     int group =
@@ -135,6 +136,11 @@ public final class KeyColumn {
   /** Whether enough rows share a key to flatter a random split. */
   public boolean repeats() {
     return rows - groups() >= Math.max(FEW, REPEATED_SHARE * rows);
+  }
+
+  /** Returns whether its name says so. By their cells alone, keys cannot be told from codes. */
+  public boolean isNamed() {
+    return KeyName.of(column) != KeyName.NONE;
   }
 
   public String column() {

@@ -67,7 +67,7 @@ public final class KeySearch {
   /** The likeliest first, and of equally likely ones that with the largest groups. */
   public List<KeyColumn> keys(boolean classes) {
     Supplier<Dependence> dependence =
-        Suppliers.memoize(() -> new Dependence(rows, labels.build()::get, classes, rows));
+        Suppliers.memoize(() -> Dependence.of(labels.build().toArray(), classes));
     return columns.stream()
         .filter(column -> column.isKey(dependence))
         .sorted(Comparator.comparing(KeyColumn::name).thenComparingInt(KeyColumn::groups))
@@ -80,7 +80,7 @@ public final class KeySearch {
     if (classes) {
       // A longer file may begin with one class only
       return all.stream().distinct().count() == 1
-          || new Dependence(rows, all::get, true, rows).onNumbers(row -> row) >= SORTED;
+          || Dependence.of(all.toArray(), true).onNumbers(row -> row) >= SORTED;
     }
     return Ordering.natural().isOrdered(all.asList())
         || Ordering.natural().reverse().isOrdered(all.asList());

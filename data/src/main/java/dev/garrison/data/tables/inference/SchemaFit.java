@@ -28,7 +28,6 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -57,9 +56,10 @@ public final class SchemaFit {
   private final List<TableNote> problems = new ArrayList<>();
   private final Set<String> constantWords = new HashSet<>();
   private final Map<String, Scaling> moments = new LinkedHashMap<>();
-  private Optional<SourceScaling> sources = Optional.empty();
+  private final Optional<SourceScaling> sources;
 
   /**
+   * @param ofTrain their sources, of which a few cannot decide a scaling or the categories' order
    * @param all the file's rows, the training rows among them
    */
   public SchemaFit(
@@ -67,6 +67,7 @@ public final class SchemaFit {
       Fields fields,
       TableRequest request,
       List<double[]> train,
+      Optional<RowSources> ofTrain,
       List<double[]> all,
       boolean dropsConstants) {
     this.dropsConstants = dropsConstants && request.scale();
@@ -75,12 +76,8 @@ public final class SchemaFit {
     this.request = request;
     this.train = train;
     this.all = all;
+    sources = ofTrain.map(SourceScaling::new);
     notes = file.notes();
-  }
-
-  /** Keeps a few sources of the training rows from deciding a scaling or the categories' order. */
-  public void bySource(RowSources ofTrain) {
-    sources = Optional.of(new SourceScaling(ofTrain));
   }
 
   public Schema schema() {
@@ -105,12 +102,12 @@ public final class SchemaFit {
               .map(column -> column.getKey() + " is " + column.getValue())
               .toList();
       throw notes.refusal(
-          "no column is left as an input%s; it needs one beside the label, with numbers, dates or recurring words"
-              .formatted(reasons.isEmpty() ? "" : " (" + Notes.some(reasons) + ")"));
+          "no column is left as an input%s; it needs one beside the label, with numbers, dates or recurring words",
+          reasons.isEmpty() ? "" : " (" + Notes.some(reasons) + ")");
     } else if (width > TableLimits.INPUTS) {
       throw notes.refusal(
-          "its columns make %d inputs, more than the limit of %d; leave some out with drop:NAME"
-              .formatted(width, TableLimits.INPUTS));
+          "its columns make %d inputs, more than the limit of %d; leave some out with drop:NAME",
+          width, TableLimits.INPUTS);
     }
     Notation notation =
         new Notation(
@@ -129,13 +126,15 @@ public final class SchemaFit {
     } else if (field.kind() == Kind.TEXT) {
       return field.textColumn();
     }
-    double[] values = values(k);
+    double[] values = Fields.present(train, k);
     if (field.kind() != Kind.CATEGORY) {
-      ColumnAdvice.onNumbers(field, values, notes);
+      ColumnAdvice.onNumbers(field, values);
       if (ConstantColumns.areEqual(values)) {
         constants.add(field.name());
         if (dropsConstants) {
-          return ConstantColumns.of(field, values.length == 0 ? 0 : values[0]);
+          double value = values.length == 0 ? 0 : values[0];
+          return new Column.Numeric(
+              field.name(), field.kind() == Kind.DATE, ConstantColumns.scaling(value), value);
         }
       }
       return numeric(k, values);
@@ -165,7 +164,7 @@ public final class SchemaFit {
         constantWords.add(field.name());
       }
     }
-    ColumnAdvice.onWords(fields, field, all.size(), notes);
+    ColumnAdvice.onWords(fields, field, all.size());
     renumber(k, categories);
     return new Column.Categorical(field.name(), categories);
   }
@@ -204,7 +203,7 @@ public final class SchemaFit {
   private Label label(int k) {
     Field field = fields.label();
     if (field.kind() == Kind.NUMBER) {
-      return new Label.Value(field.name(), numeric(k, values(k)).scaling());
+      return new Label.Value(field.name(), numeric(k, Fields.present(train, k)).scaling());
     }
     // The vocabulary also has the words of rows that were left out
     List<String> words =
@@ -214,11 +213,11 @@ public final class SchemaFit {
             .mapToObj(field.vocabulary().words()::get)
             .toList();
     if (words.size() < 2) {
-      throw notes.refusal(
-          "%s: all rows are of class %s, at least 2 classes are needed; name another column as label, or add rows of another class"
-              .formatted(field, Escape.quoted(words.get(0))));
+      throw field.refusal(
+          "%s: all rows are of class %s, at least 2 classes are needed; name another column as label, or add rows of another class",
+          Escape.quoted(words.get(0)));
     }
-    ColumnAdvice.onWords(fields, field, all.size(), notes);
+    ColumnAdvice.onWords(fields, field, all.size());
     ToDoubleFunction<String> value = word -> Numbers.literal(word, file.separator());
     Comparator<String> order =
         words.stream().mapToDouble(value).noneMatch(Double::isNaN)
@@ -245,23 +244,10 @@ public final class SchemaFit {
       }
     }
     if (unseen.isPresent()) {
-      notes.infoOnColumn(
-          field.name(),
+      field.info(
           "%s: test rows have words that no training row has, such as %s; they count as none",
-          field,
           Escape.quoted(unseen.get()));
     }
-  }
-
-  private double[] values(int k) {
-    double[] values = new double[train.size()];
-    int count = 0;
-    for (double[] row : train) {
-      if (!Double.isNaN(row[k])) {
-        values[count++] = row[k];
-      }
-    }
-    return count == values.length ? values : Arrays.copyOf(values, count);
   }
 
   /** The population's deviation, or 1 for a constant. Stored runs depend on these sums' order. */
@@ -274,9 +260,7 @@ public final class SchemaFit {
       varies |= value != values[0];
     }
     if (request.scale() ? !Double.isFinite(variance) : !Float.isFinite((float) mean)) {
-      throw notes.refusal(
-          field
-              + ": its numbers are too large to compute with; correct them, or list placeholders in missing-values");
+      throw ColumnAdvice.tooLarge(field);
     }
     return request.scale()
         ? new Scaling(mean, varies && variance > 0 ? Math.sqrt(variance) : 1)

@@ -5,13 +5,11 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.data.tables.reading.Measures;
-import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.Numbers;
 import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.RowEncoder;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.experiments.schema.TableLimits;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -20,8 +18,6 @@ final class ShardCells {
   /** The square of a larger number is not finite. */
   private static final double LARGEST = 1e154;
 
-  private final String name;
-  private final int position;
   private final boolean label;
   private final Predicate<String> missing;
   private final ColumnSurvey survey;
@@ -35,42 +31,31 @@ final class ShardCells {
       boolean label,
       Optional<Kind> declared,
       Predicate<String> missing) {
-    name = file.names().get(position);
-    this.position = position;
     this.label = label;
     this.missing = missing;
     survey = new ColumnSurvey(file, position, missing);
     if (!label && declared.isEmpty()) {
-      allowUnit(file.sample());
+      // Measures and durations count as numbers, as they do in the pooled sample
+      Measures.unitOrDays(survey.firstWords(), true)
+          .ifPresent(survey.parser(Kind.NUMBER)::allowUnit);
     }
-    file.sample().forEach(row -> survey.add(row, position));
+    file.sample().forEach(survey::add);
     kind = declared.orElse(survey.present() == 0 ? Kind.DROP : survey.kind());
-    if (kind == Kind.NUMBER) {
-      file.sample().forEach(row -> checkSize(row, file.notes()));
-    }
-  }
-
-  /** Lets measures and durations count as numbers, as they do in the pooled sample. */
-  private void allowUnit(List<Row> sample) {
-    List<String> cells = Measures.wordsIn(sample, position, missing);
-    Measures.unitOrDays(cells, true).ifPresent(survey.parser(Kind.NUMBER)::allowUnit);
-  }
-
-  /** The pooled sample would be refused too, but without the file's name. */
-  private void checkSize(Row row, Notes notes) {
-    double value = Numbers.read(row.cell(position)).any();
-    if (Math.abs(value) > LARGEST && !missing.test(row.cell(position))) {
-      throw notes.refusal("line " + row.line() + ": " + RowEncoder.tooLarge(name, value));
+    for (Row row : file.sample()) {
+      // The pooled sample would be refused too, but without the file's name
+      double value = kind == Kind.NUMBER ? Numbers.read(survey.cell(row)).any() : 0;
+      if (Math.abs(value) > LARGEST && !missing.test(survey.cell(row))) {
+        throw file.notes()
+            .refusal("line " + row.line() + ": " + RowEncoder.tooLarge(survey.name(), value));
+      }
     }
   }
 
   void add(Row row) {
-    if ((label || kind == Kind.CATEGORY)
-        && words.elementSet().size() <= TableLimits.CATEGORIES
-        && !missing.test(row.cell(position))) {
-      if (words.add(row.cell(position), 1) == 0 && label) {
-        survey.add(row, position);
-      }
+    boolean counts =
+        (label || kind == Kind.CATEGORY) && words.elementSet().size() <= TableLimits.CATEGORIES;
+    if (counts && !missing.test(survey.cell(row)) && words.add(survey.cell(row), 1) == 0 && label) {
+      survey.add(row);
     }
   }
 
@@ -86,7 +71,8 @@ final class ShardCells {
   /** The words, up to the limit of categories. */
   ColumnSummary summary() {
     return words.isEmpty()
-        ? ColumnSummary.withheld(name)
-        : ColumnSummary.ofWords(name, words.size(), Maps.toMap(words.elementSet(), words::count));
+        ? ColumnSummary.withheld(survey.name())
+        : ColumnSummary.ofWords(
+            survey.name(), words.size(), Maps.toMap(words.elementSet(), words::count));
   }
 }

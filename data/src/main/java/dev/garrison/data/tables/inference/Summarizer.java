@@ -45,15 +45,12 @@ public final class Summarizer {
       throw notes.refusal(
           "has no header, and summaries are merged by name; name the columns under \"header\" in a mapping:FILE");
     } else if (rows.size() < minCount) {
-      throw notes.refusal(
-          "has fewer rows than the --min-count of %d; add rows".formatted(minCount));
+      throw notes.refusal("has fewer rows than the --min-count of %d; add rows", minCount);
     }
     List<ColumnSummary> columns = new ArrayList<>();
     Map<String, String> units = fields.units();
     for (Field field : Iterables.filter(fields.all(), field -> !field.isMark())) {
-      int k = fields.all().indexOf(field);
-      double[] values =
-          rows.stream().mapToDouble(row -> row[k]).filter(x -> !Double.isNaN(x)).toArray();
+      double[] values = Fields.present(rows, fields.all().indexOf(field));
       if (values.length < minCount) {
         columns.add(ColumnSummary.withheld(field.name()));
       } else if (field.kind() == Kind.TEXT) {
@@ -62,12 +59,12 @@ public final class Summarizer {
         }
         columns.add(ColumnSummary.ofText(field.name(), values.length));
       } else if (field.kind() == Kind.CATEGORY) {
-        ColumnAdvice.onWords(fields, field, rows.size(), notes);
+        ColumnAdvice.onWords(fields, field, rows.size());
         columns.add(words(field, values, minCount, notes));
       } else {
-        ColumnAdvice.onNumbers(field, values, notes);
+        ColumnAdvice.onNumbers(field, values);
         String unit = field.kind() == Kind.DATE ? "" : units.getOrDefault(field.name(), "");
-        columns.add(numbers(field, values, unit, notes));
+        columns.add(numbers(field, values, unit));
       }
     }
     ColumnSummary label = columns.remove(columns.size() - 1);
@@ -108,23 +105,20 @@ public final class Summarizer {
     List<String> rare = List.copyOf(Maps.filterValues(counts, count -> count < minCount).keySet());
     if (!rare.isEmpty()) {
       notes.info(
-          "%s: the summary leaves out what fewer than %d rows have: %s"
-              .formatted(
-                  field,
-                  minCount,
-                  rare.size() > MAX_LISTED_PHRASES && rare.stream().anyMatch(Tokenizer::isProse)
-                      ? Phrases.count(rare.size(), "text")
-                      : Notes.some(rare)));
+          "%s: the summary leaves out what fewer than %d rows have: %s",
+          field,
+          minCount,
+          rare.size() > MAX_LISTED_PHRASES && rare.stream().anyMatch(Tokenizer::isProse)
+              ? Phrases.count(rare.size(), "text")
+              : Notes.some(rare));
     }
     rare.forEach(counts::remove);
     return ColumnSummary.ofWords(field.name(), values.length, counts);
   }
 
-  private static ColumnSummary numbers(Field field, double[] values, String unit, Notes notes) {
+  private static ColumnSummary numbers(Field field, double[] values, String unit) {
     if (DoubleStream.of(values).anyMatch(value -> Math.abs(value) > ColumnSummary.LARGEST)) {
-      throw notes.refusal(
-          field
-              + ": its numbers are too large to compute with; correct them, or list placeholders in missing-values");
+      throw ColumnAdvice.tooLarge(field);
     }
     Stats stats = Stats.of(values);
     double deviation = ConstantColumns.areEqual(values) ? 0 : stats.populationStandardDeviation();

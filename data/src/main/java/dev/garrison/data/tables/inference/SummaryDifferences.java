@@ -104,10 +104,11 @@ final class SummaryDifferences {
   }
 
   private static Kind kind(Column column) {
-    if (column instanceof Column.Numeric numeric) {
-      return numeric.date() ? Kind.DATE : Kind.NUMBER;
-    }
-    return column instanceof Column.Sparse ? Kind.TEXT : Kind.CATEGORY;
+    return switch (column) {
+      case Column.Numeric numeric -> numeric.date() ? Kind.DATE : Kind.NUMBER;
+      case Column.Sparse _ -> Kind.TEXT;
+      case Column.Categorical _ -> Kind.CATEGORY;
+    };
   }
 
   static String describe(Column column) {

@@ -127,17 +127,13 @@ public final class TableSummary {
                 .flatMap(DurationUnit::named)
                 .map(column::in)
                 .orElse(column);
-    return ImmutableMap.copyOf(
-        Maps.transformValues(
-            all,
-            one ->
-                new TableSummary(
-                    one.rows,
-                    one.minCount,
-                    one.columns.values().stream().map(convert).toList(),
-                    convert.apply(one.label),
-                    one.missingValues,
-                    one.placeholders)));
+    return ImmutableMap.copyOf(Maps.transformValues(all, summary -> summary.converted(convert)));
+  }
+
+  private TableSummary converted(UnaryOperator<ColumnSummary> convert) {
+    List<ColumnSummary> inputs = columns.values().stream().map(convert).toList();
+    return new TableSummary(
+        rows, minCount, inputs, convert.apply(label), missingValues, placeholders);
   }
 
   /** The inputs by their keys, in the file's order. */

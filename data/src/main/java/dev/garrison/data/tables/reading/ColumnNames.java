@@ -115,8 +115,8 @@ public final class ColumnNames {
             .orElse(", or a name: " + Notes.some(names) + reshaping(argument, wanted));
     String others = hasHeader() ? byName : " (the first row holds no names, or say header:true)";
     throw notes.refusal(
-        "has no column %s; give %s a number from 0 to %d, last%s"
-            .formatted(Escape.quoted(wanted), argument, size() - 1, others));
+        "has no column %s; give %s a number from 0 to %d, last%s",
+        Escape.quoted(wanted), argument, size() - 1, others);
   }
 
   /** The same where the last column is the file's last. */

@@ -38,24 +38,17 @@ public final class ConstantColumns {
             value -> Math.abs(value - values[0]) <= Math.min(0.5, ROUNDING * Math.abs(value)));
   }
 
-  public static Column of(Field field, double value) {
-    return new Column.Numeric(field.name(), field.kind() == Kind.DATE, scaling(value), value);
-  }
-
   /** Warns of those that vary in rows under a schema that was made of other rows. */
   public static void warnOfVarying(List<Column> columns, List<double[]> rows, Notes notes) {
     List<String> varying =
         IntStream.range(0, columns.size())
-            .filter(k -> includes(columns.get(k)))
-            .filter(k ->
-                !areEqual(
-                    rows.stream().mapToDouble(row -> row[k]).filter(Double::isFinite).toArray()))
+            .filter(k -> includes(columns.get(k)) && !areEqual(Fields.present(rows, k)))
             .mapToObj(k -> columns.get(k).name())
             .toList();
     if (!varying.isEmpty()) {
       notes.warn(
-          "columns that the schema leaves out as constant vary here: %s; to learn from them, give them a mean and a deviation in the schema"
-              .formatted(Notes.some(varying)));
+          "columns that the schema leaves out as constant vary here: %s; to learn from them, give them a mean and a deviation in the schema",
+          Notes.some(varying));
     }
   }
 

@@ -21,14 +21,10 @@ public enum Convention {
   }
 
   public static Convention of(boolean date, Notation.Decimal decimal, Notation.DateOrder order) {
-    if (date) {
-      return order == Notation.DateOrder.AUTO
-          ? OPEN
-          : order == Notation.DateOrder.DAY_FIRST ? FIRST : SECOND;
+    if (date ? order == Notation.DateOrder.AUTO : decimal == Notation.Decimal.AUTO) {
+      return OPEN;
     }
-    return decimal == Notation.Decimal.AUTO
-        ? OPEN
-        : decimal == Notation.Decimal.POINT ? FIRST : SECOND;
+    return (date ? order == FIRST.dateOrder() : decimal == FIRST.decimal()) ? FIRST : SECOND;
   }
 
   /** Returns the convention with the greater count; {@code MIXED} for a tie above zero. */

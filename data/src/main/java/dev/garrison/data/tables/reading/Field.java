@@ -5,8 +5,6 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.sparse.TextHashing;
@@ -25,11 +23,9 @@ import java.util.function.Predicate;
  * A column of an open file that is used. It turns a cell into a raw value: a number, a date's days,
  * a word's number in the vocabulary, or a text's digest. One thread.
  */
-public final class Field {
+public final class Field extends FileColumn {
   static final String LIST_AS_MISSING = ", or list it in missing-values";
 
-  private final int position;
-  private final String name;
   private final Kind kind;
   private final Predicate<String> missing;
   private Optional<ValueParser> parser = Optional.empty();
@@ -41,12 +37,14 @@ public final class Field {
   private Optional<DatePart> part = Optional.empty();
   private Optional<Column.Text> textColumn = Optional.empty();
   private long emptyTexts;
+
   private Optional<VectorEncoder> vectors = Optional.empty();
   private Optional<SparseCell> lastText = Optional.empty();
   private boolean anyWord;
   private int toleratedSources;
   private Predicate<String> learnable = word -> true;
   private final Set<String> blamedSources = new LinkedHashSet<>();
+
   private boolean marksGaps;
 
   /** The placeholders that a mark tells apart; none if it marks missing cells. */
@@ -64,9 +62,9 @@ public final class Field {
   private String firstUnknown = "";
   private String firstRespelt = "";
 
-  private Field(int position, String name, Kind kind, Predicate<String> missing, boolean learns) {
-    this.position = position;
-    this.name = name;
+  private Field(
+      FileColumn column, String name, Kind kind, Predicate<String> missing, boolean learns) {
+    super(column.file, column.position, name);
     this.kind = kind;
     this.missing = missing;
     this.learns = learns;
@@ -74,30 +72,29 @@ public final class Field {
 
   public static Field ofValues(ValueParser parser, Predicate<String> missing, boolean learns) {
     Field field =
-        new Field(
-            parser.position, parser.column, parser.date ? Kind.DATE : Kind.NUMBER, missing, learns);
+        new Field(parser, parser.name, parser.date ? Kind.DATE : Kind.NUMBER, missing, learns);
     field.parser = Optional.of(parser);
     return field;
   }
 
   public static Field ofWords(
-      int position, String name, Predicate<String> missing, Vocabulary words, boolean learns) {
-    Field field = new Field(position, name, Kind.CATEGORY, missing, learns);
+      FileColumn column, String name, Predicate<String> missing, Vocabulary words, boolean learns) {
+    Field field = new Field(column, name, Kind.CATEGORY, missing, learns);
     field.vocabulary = words;
     return field;
   }
 
   /** A text is never missing. The vocabulary only hides spellings, under a privacy budget. */
-  public static Field ofText(TableFile file, int position, Column.Text column, boolean learns) {
-    Field field = new Field(position, column.name(), Kind.TEXT, cell -> false, learns);
-    field.vocabulary = file.vocabulary(List.of());
+  public static Field ofText(FileColumn cells, Column.Text column, boolean learns) {
+    Field field = new Field(cells, column.name(), Kind.TEXT, cell -> false, learns);
+    field.vocabulary = cells.file.vocabulary(List.of());
     field.textColumn = Optional.of(column);
     return field;
   }
 
   /** Sparse vectors are stored and trained on as texts are. */
-  static Field ofVectors(int position, Column.SparseVector column) {
-    Field field = new Field(position, column.name(), Kind.TEXT, cell -> false, false);
+  static Field ofVectors(FileColumn cells, Column.SparseVector column) {
+    Field field = new Field(cells, column.name(), Kind.TEXT, cell -> false, false);
     field.vectors = Optional.of(new VectorEncoder(column));
     return field;
   }
@@ -113,23 +110,18 @@ public final class Field {
 
   /** A column of categories that is computed from this column of dates. */
   public Field part(DatePart wanted, Vocabulary words) {
-    Field field = ofWords(position, wanted.column(name), missing, words, learns);
+    Field field = ofWords(this, wanted.column(name), missing, words, learns);
     field.parser = parser;
     field.part = Optional.of(wanted);
     return field;
   }
 
-  /** A column that has its one category where this column's cell is missing. */
-  public Field mark() {
-    return mark(List.of());
-  }
-
-  /** The same, or a column with a category for each of some placeholders. */
+  /** A column with a category for each placeholder, or without any, one for a missing cell. */
   public Field mark(List<Double> values) {
     List<String> words =
         values.isEmpty() ? List.of(MissingMarks.CATEGORY) : Lists.transform(values, Notes::number);
     String column = values.isEmpty() ? MissingMarks.name(name) : MissingMarks.ofPlaceholders(name);
-    Field field = ofWords(position, column, missing, new Vocabulary(words, true), learns);
+    Field field = ofWords(this, column, missing, new Vocabulary(words, true), learns);
     field.marksGaps = true;
     field.marked = List.copyOf(values);
     return field;
@@ -172,13 +164,9 @@ public final class Field {
     return lacks;
   }
 
-  /** The values that {@link PlaceholderCells} turns into missing ones. */
+  /** The values that {@link PlaceholderCells} turns into missing ones. Callers add to it. */
   public Set<Double> placeholders() {
     return placeholders;
-  }
-
-  public void addPlaceholders(List<Double> values) {
-    placeholders.addAll(values);
   }
 
   /** Returns the values that look like placeholders, but stay as they are. Callers add to it. */
@@ -251,23 +239,32 @@ public final class Field {
     } else if (parser.isPresent()) {
       double value = parse(row);
       if (Double.isNaN(value)) {
-        throw Mistake.inCell(
-            row,
-            () ->
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    name,
-                    "%s: expected %s, got %s; correct it" + otherRemedy(row),
-                    this,
-                    parser.get().expected(),
-                    Escape.quoted(cell(row)),
-                    argument(Kind.CATEGORY),
-                    argument(Kind.DROP)));
+        throw Mistake.inCell(row, () -> unreadable(row));
       }
       extremes.add(value, row, position);
       return part.isPresent() ? number(row, part.get().of(value)) : value;
     }
     return learnable.test(cell(row)) ? number(row, cell(row)) : Double.NaN;
+  }
+
+  private TableNote unreadable(Row row) {
+    String remedy = learns ? ", or say %s or %s" + LIST_AS_MISSING : "";
+    return warning(
+        "%s: expected %s, got %s; correct it"
+            + (row.line() == 1 ? ", or say header:true if this line holds names" : remedy),
+        parser.orElseThrow().expected(),
+        Escape.quoted(cell(row)),
+        argument(Kind.CATEGORY),
+        argument(Kind.DROP));
+  }
+
+  /** Like {@link #read}, but gives NaN for a cell that is missing or unreadable. */
+  public double readOrNaN(Row row) {
+    try {
+      return lacks(row) ? Double.NaN : read(row);
+    } catch (Mistake unreadable) {
+      return Double.NaN;
+    }
   }
 
   private double parse(Row row) throws Mistake {
@@ -289,7 +286,7 @@ public final class Field {
   }
 
   /** The class that differs from a cell only by a final point; otherwise NaN. */
-  public double withOtherEnding(Row row, Notes notes) {
+  public double withOtherEnding(Row row) {
     String cell = cell(row);
     int number =
         vocabulary.find(cell.endsWith(".") ? cell.substring(0, cell.length() - 1) : cell + ".");
@@ -297,26 +294,10 @@ public final class Field {
       return Double.NaN;
     }
     unknown--;
-    notes.infoOnColumn(
-        name,
+    info(
         "%s: %s is read as the class %s, which differs only by a final point",
-        this,
-        Escape.quoted(cell),
-        Escape.quoted(vocabulary.words().get(number)));
+        Escape.quoted(cell), Escape.quoted(vocabulary.words().get(number)));
     return number;
-  }
-
-  /** Returns the end of a template, which may use the arguments category and drop. */
-  private String otherRemedy(Row row) {
-    if (row.line() == 1) {
-      return ", or say header:true if this line holds names";
-    }
-    return learns ? ", or say %s or %s" + LIST_AS_MISSING : "";
-  }
-
-  /** The argument that gives this column a kind, as it has to be typed. */
-  public ListArgument argument(Kind wanted) {
-    return ListArgument.of(wanted.argument(), name);
   }
 
   /** How many cells were missing, if any: {@code 3 in age ("NA")}. */
@@ -334,22 +315,18 @@ public final class Field {
     anyWord = true;
   }
 
-  public void tellUnknown(Notes notes) {
+  public void tellUnknown() {
     if (emptyTexts > 0) {
-      notes.infoOnColumn(name, "%s has no word in %s", this, Phrases.count(emptyTexts, "row"));
+      info("%s has no word in %s", Phrases.count(emptyTexts, "row"));
     }
     if (!firstRespelt.isEmpty()) {
-      notes.infoOnColumn(
-          name, "%s: other spellings are read as the schema's, like %s", this, firstRespelt);
+      info("%s: other spellings are read as the schema's, like %s", firstRespelt);
     }
     boolean unused = (isComputed() && vocabulary.words().isEmpty()) || anyWord;
     if (unknown > 0 && !unused) {
-      notes.warnOfColumn(
-          name,
+      warn(
           "%s: %s with a category that the model does not know, such as %s; such cells count as none",
-          this,
-          Phrases.count(unknown, "row"),
-          firstUnknown);
+          Phrases.count(unknown, "row"), firstUnknown);
     }
   }
 
@@ -365,18 +342,6 @@ public final class Field {
 
   public Extremes extremes() {
     return extremes;
-  }
-
-  public String cell(Row row) {
-    return row.cell(position);
-  }
-
-  public int position() {
-    return position;
-  }
-
-  public String name() {
-    return name;
   }
 
   public Kind kind() {
@@ -395,17 +360,9 @@ public final class Field {
     return learns;
   }
 
-  @Override
-  public String toString() {
-    return "column " + Escape.excerpt(name);
-  }
-
   public TableNote tooManyWords(String count) {
-    return TableNote.ofColumn(
-        Harm.MISREAD,
-        name,
+    return warning(
         "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words%s",
-        this,
         count,
         Escape.quoted(vocabulary.words().get(0)),
         TableLimits.CATEGORIES,

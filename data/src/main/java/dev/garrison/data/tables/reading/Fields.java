@@ -1,6 +1,7 @@
 package dev.garrison.data.tables.reading;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
@@ -10,12 +11,10 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,7 +42,7 @@ public record Fields(List<Field> all, ImmutableList<String> ignored) {
                 && !notes.sourceInput().equals(Optional.of(all.get(k).name())));
   }
 
-  private Stream<Field> written() {
+  public Stream<Field> written() {
     return all.stream().filter(field -> !field.isComputed());
   }
 
@@ -58,8 +57,8 @@ public record Fields(List<Field> all, ImmutableList<String> ignored) {
     return List.copyOf(cells);
   }
 
-  private List<ValueParser> writtenParsers() {
-    return written().flatMap(field -> field.parser().stream()).toList();
+  public int[] positions() {
+    return all.stream().mapToInt(Field::position).toArray();
   }
 
   /** Returns whether any field reads the column at a position. */
@@ -77,35 +76,25 @@ public record Fields(List<Field> all, ImmutableList<String> ignored) {
   }
 
   /** Lets some sources have unreadable cells in these columns, and in the parts of their dates. */
-  public void tolerate(Set<String> columns, int sources) {
-    Set<Integer> positions =
-        written()
-            .filter(field -> columns.contains(field.name()))
-            .map(Field::position)
-            .collect(Collectors.toSet());
-    for (Field field : all) {
-      if (positions.contains(field.position())) {
-        field.tolerate(sources);
-      }
-    }
+  public void tolerate(Set<Integer> positions, int sources) {
+    all.stream()
+        .filter(field -> positions.contains(field.position))
+        .forEach(field -> field.tolerate(sources));
   }
 
   /** The units of the cells so far, by column. */
   public Map<String, String> units() {
-    Map<String, String> units = new LinkedHashMap<>();
-    for (ValueParser parser : writtenParsers()) {
-      if (!parser.unit().isEmpty()) {
-        units.put(parser.column, parser.unit());
-      }
-    }
-    return units;
+    return written()
+        .flatMap(field -> field.parser().stream())
+        .filter(parser -> !parser.unit().isEmpty())
+        .collect(ImmutableMap.toImmutableMap(ValueParser::name, ValueParser::unit));
   }
 
   /** Warns of the columns whose cells so far have another unit than in training. */
   public void compareUnits(SchemaAnnotations trained) {
-    for (ValueParser parser : writtenParsers()) {
-      parser.compareUnit(trained.units().getOrDefault(parser.column, ""));
-    }
+    written()
+        .flatMap(field -> field.parser().stream())
+        .forEach(parser -> parser.compareUnit(trained.units().getOrDefault(parser.name, "")));
   }
 
   /**
@@ -137,26 +126,22 @@ public record Fields(List<Field> all, ImmutableList<String> ignored) {
     if (filled && !gaps().isEmpty()) {
       notes.add(TableNote.of(Harm.NONE, "missing cells are filled in: %s", gaps()));
     }
-    all.forEach(field -> field.tellUnknown(notes));
+    all.forEach(Field::tellUnknown);
   }
 
   /** Refuses a nested column, and a conversion that would not act. */
   public void checkConversions(TableFile file) {
     if (!file.isPrivate()) {
-      file.checkFlat(all.stream().mapToInt(Field::position).toArray());
+      file.checkFlat(positions());
     }
     for (Field field : all) {
       // One row's list makes an otherwise empty column nested, and a refusal would reveal it
       if (file.isPrivate() && file.isNested(field.position())) {
-        file.notes()
-            .warnOfColumn(
-                field.name(), "%s is nested, so its cells count as missing; flatten it", field);
+        field.warn("%s is nested, so its cells count as missing; flatten it");
       }
       if (field.kind() != Kind.NUMBER && file.conversion(field.name()).isPresent()) {
-        throw file.notes()
-            .refusal(
-                field
-                    + ": the mapping converts it, but it is not read as numbers; list its cells under \"values\" instead");
+        throw field.refusal(
+            "%s: the mapping converts it, but it is not read as numbers; list its cells under \"values\" instead");
       }
     }
   }
@@ -177,5 +162,10 @@ public record Fields(List<Field> all, ImmutableList<String> ignored) {
                     .formatted(field, TableLimits.ROW_LENGTH, field.argument(Kind.DROP)));
       }
     }
+  }
+
+  /** Returns those of a column's raw values that are not missing. */
+  public static double[] present(List<double[]> rows, int column) {
+    return rows.stream().mapToDouble(row -> row[column]).filter(x -> !Double.isNaN(x)).toArray();
   }
 }

@@ -1,9 +1,7 @@
 package dev.garrison.data.tables.reading;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import com.google.common.collect.BiMap;
+import com.google.common.collect.HashBiMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -11,8 +9,7 @@ import java.util.function.Supplier;
 
 /** Numbers the sources of one file's rows, and lets the reader look ahead. Not thread-safe. */
 public final class FileSources {
-  private final Map<String, Integer> numbers = new HashMap<>();
-  private final List<String> names = new ArrayList<>();
+  private final BiMap<String, Integer> numbers = HashBiMap.create();
   private Optional<Integer> column = Optional.empty();
   private Optional<Supplier<TableFile>> secondPass = Optional.empty();
   private Set<String> excluded = Set.of();
@@ -69,29 +66,21 @@ public final class FileSources {
       return;
     }
     try (TableFile again = secondPass.get().get()) {
-      for (Row row = again.next(); row != null; row = again.next()) {
-        wanted.accept(row);
-      }
+      again.rows().forEach(wanted);
     }
   }
 
   /** Returns the number of a row's source. A new source gets the next one. */
   public int number(Row row) {
-    Integer number = numbers.get(row.source());
-    if (number != null) {
-      return number;
-    }
-    numbers.put(row.source(), names.size());
-    names.add(row.source());
-    return names.size() - 1;
+    return numbers.computeIfAbsent(row.source(), _ -> numbers.size());
   }
 
   String name(int number) {
-    return names.get(number);
+    return numbers.inverse().get(number);
   }
 
   /** Returns how many sources have a number. */
   public int count() {
-    return names.size();
+    return numbers.size();
   }
 }

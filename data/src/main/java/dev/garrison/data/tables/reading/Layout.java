@@ -123,10 +123,8 @@ public final class Layout {
     }
     if (words.isPresent() || !ascending) {
       notes.warn(
-          "line %d is taken for the columns' names; if it is an example, say header:false%s"
-              .formatted(
-                  row.line(),
-                  words.isPresent() ? ",skip-lines:" + rows.get(words.getAsInt()).line() : ""));
+          "line %d is taken for the columns' names; if it is an example, say header:false%s",
+          row.line(), words.isPresent() ? ",skip-lines:" + rows.get(words.getAsInt()).line() : "");
     }
     return index;
   }
@@ -176,8 +174,8 @@ public final class Layout {
                 && used.stream().noneMatch(k -> below(index, k).contains(row.cell(k))));
     if (!usual && numeric == NumericHeader.Verdict.EXAMPLE) {
       notes.info(
-          "no header was found, so columns go by their positions; if line %d holds their names, say header:true"
-              .formatted(row.line()));
+          "no header was found, so columns go by their positions; if line %d holds their names, say header:true",
+          row.line());
       return false;
     }
     boolean names =

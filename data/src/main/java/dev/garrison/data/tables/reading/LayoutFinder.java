@@ -229,7 +229,7 @@ final class LayoutFinder {
 
   private UserException unclear() {
     return notes.refusal(
-        "its first rows do not show one table of equally long rows, and a site with a privacy budget does not guess; give each row and the header all their cells, and say %sskip-lines:N if there are titles"
-            .formatted(readings.size() > 1 ? "separator:NAME, and " : ""));
+        "its first rows do not show one table of equally long rows, and a site with a privacy budget does not guess; give each row and the header all their cells, and say %sskip-lines:N if there are titles",
+        readings.size() > 1 ? "separator:NAME, and " : "");
   }
 }

@@ -153,8 +153,8 @@ public record Mapping(List<String> header, List<Entry> entries, Optional<Schema>
     }
     if (width != names.size()) {
       throw notes.refusal(
-          "has %s, but the mapping's header names %d; correct one of them"
-              .formatted(Phrases.count(width, "column"), header.size()));
+          "has %s, but the mapping's header names %d; correct one of them",
+          Phrases.count(width, "column"), header.size());
     }
     return new Row(0, names);
   }
@@ -170,19 +170,18 @@ public record Mapping(List<String> header, List<Entry> entries, Optional<Schema>
       Optional<Integer> position = written.find(entry.from());
       if (position.isEmpty() && isNeeded(entry)) {
         throw notes.refusal(
-            "lacks the mapping's column %s (%s); correct one of them"
-                .formatted(Escape.quoted(entry.from()), written.describe()));
+            "lacks the mapping's column %s (%s); correct one of them",
+            Escape.quoted(entry.from()), written.describe());
       } else if (position.isPresent() && found.put(position.get(), entry) != null) {
         throw notes.refusal(
-            "the mapping uses the column %s twice; keep one entry"
-                .formatted(Escape.quoted(entry.from())));
+            "the mapping uses the column %s twice; keep one entry", Escape.quoted(entry.from()));
       }
     }
     for (Entry entry : found.values()) {
       if (written.find(entry.name()).filter(position -> !found.containsKey(position)).isPresent()) {
         throw notes.refusal(
-            "the mapping renames %s to %s, which is another column's name; rename that one too"
-                .formatted(Escape.quoted(entry.from()), Escape.quoted(entry.name())));
+            "the mapping renames %s to %s, which is another column's name; rename that one too",
+            Escape.quoted(entry.from()), Escape.quoted(entry.name()));
       }
     }
     return found;

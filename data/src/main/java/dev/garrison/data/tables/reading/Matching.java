@@ -1,14 +1,15 @@
 package dev.garrison.data.tables.reading;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
-import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
@@ -113,22 +114,21 @@ public final class Matching {
     List<String> absent = needed.stream().filter(name -> !positions.containsKey(name)).toList();
     if (!absent.isEmpty()) {
       throw notes.refusal(
-          "lacks the column%s %s (%s); give it the columns of the training table%s"
-              .formatted(
-                  absent.size() > 1 ? "s" : "",
-                  Notes.some(absent),
-                  names.describe(),
-                  PositionalNames.matches(known(table, label))
-                      ? ", which are named by their positions, with the header 0,1,2 and so on"
-                      : ""));
+          "lacks the column%s %s (%s); give it the columns of the training table%s",
+          absent.size() > 1 ? "s" : "",
+          Notes.some(absent),
+          names.describe(),
+          PositionalNames.matches(known(table, label))
+              ? ", which are named by their positions, with the header 0,1,2 and so on"
+              : "");
     }
     // Rows that lack an earlier cell would be predicted from the wrong columns
     List<String> unreached =
         needed.stream().filter(name -> file.isUnreached(positions.get(name))).toList();
     if (!unreached.isEmpty()) {
       throw notes.refusal(
-          "its rows end before %s, which the model needs; give each row a cell for each name in the header"
-              .formatted(Notes.some(unreached)));
+          "its rows end before %s, which the model needs; give each row a cell for each name in the header",
+          Notes.some(unreached));
     }
     checkOthers(needed.stream().map(positions::get).collect(Collectors.toSet()));
     List<Field> all = new ArrayList<>();
@@ -157,9 +157,9 @@ public final class Matching {
     if (marks.containsKey(name)) {
       return values(marks.get(name), false).mark(MissingMarks.values((Column.Categorical) column));
     } else if (column instanceof Column.SparseVector vector) {
-      return Field.ofVectors(positions.get(name), vector);
+      return Field.ofVectors(new FileColumn(file, positions.get(name)), vector);
     } else if (column instanceof Column.Text text) {
-      return Field.ofText(file, positions.get(name), text, false);
+      return Field.ofText(new FileColumn(file, positions.get(name)), text, false);
     } else if (column instanceof Column.Numeric numeric) {
       return values(name, numeric.date());
     }
@@ -176,10 +176,15 @@ public final class Matching {
     if (!file.sources().areKnown()) {
       return;
     }
-    Map<String, Scaling> scalings = scalings();
-    for (Field field : fields.all()) {
-      Scaling scaling = scalings.getOrDefault(field.name(), Scaling.NONE);
-      field.parser().flatMap(ValueParser::bySource).ifPresent(notation -> notation.expect(scaling));
+    // A scaling shows the size of the file's numbers, unless the mapping converts them
+    Map<String, Column> columns =
+        Maps.uniqueIndex(Iterables.concat(table.columns(), List.of(asColumn(label))), Column::name);
+    for (ValueParser parser : fields.parsers()) {
+      if (columns.get(parser.name) instanceof Column.Numeric numeric
+          && !ConstantColumns.includes(numeric)
+          && file.conversion(parser.name).isEmpty()) {
+        parser.bySource().ifPresent(notation -> notation.expect(numeric.scaling()));
+      }
     }
     fields.parsers().forEach(parser -> parser.surveyOnDemand(() -> survey(fields)));
   }
@@ -189,21 +194,6 @@ public final class Matching {
       surveyed = true;
       file.sources().lookAhead(file, row -> fields.all().forEach(field -> field.observe(row)));
     }
-  }
-
-  /** Returns the scalings that show the size of the file's numbers, by column. */
-  private Map<String, Scaling> scalings() {
-    Map<String, Scaling> scalings = new HashMap<>();
-    for (Column column : table.columns()) {
-      if (column instanceof Column.Numeric numeric && !ConstantColumns.includes(column)) {
-        scalings.put(column.name(), numeric.scaling());
-      }
-    }
-    if (label instanceof Label.Value value) {
-      scalings.put(label.name(), value.scaling());
-    }
-    scalings.keySet().removeIf(name -> file.conversion(name).isPresent());
-    return scalings;
   }
 
   private Field labelField() {
@@ -228,8 +218,8 @@ public final class Matching {
       int first = names.repeats().get(second);
       if (needed.contains(first) && !matched.contains(second)) {
         throw notes.refusal(
-            "the name %s occurs twice, in columns %d and %d; rename one"
-                .formatted(Escape.quoted(names.get(first)), first, second));
+            "the name %s occurs twice, in columns %d and %d; rename one",
+            Escape.quoted(names.get(first)), first, second);
       }
     }
     List<String> others =
@@ -262,8 +252,8 @@ public final class Matching {
     Set<String> given = new HashSet<>(all);
     if (!IntStream.range(0, all.size()).allMatch(k -> given.contains(Integer.toString(k)))) {
       throw notes.refusal(
-          "the schema has no header, so its columns, label and ignored columns must be named 0 to %d; correct it"
-              .formatted(all.size() - 1));
+          "the schema has no header, so its columns, label and ignored columns must be named 0 to %d; correct it",
+          all.size() - 1);
     }
     List<String> inputs = written(Lists.transform(table.columns(), Column::name));
     List<String> present =
@@ -272,9 +262,8 @@ public final class Matching {
             .findFirst()
             .orElseThrow(() ->
                 notes.refusal(
-                    "has %s, but the training table had %d, or %d without the label; give it the same"
-                        .formatted(
-                            Phrases.count(names.size(), "column"), all.size(), all.size() - 1)));
+                    "has %s, but the training table had %d, or %d without the label; give it the same",
+                    Phrases.count(names.size(), "column"), all.size(), all.size() - 1));
     if (present.size() < all.size() && !table.ignored().isEmpty()) {
       notes.warn(
           "has no names to match; its columns are taken for those of the training table without the label"
@@ -306,32 +295,29 @@ public final class Matching {
           .forEach(parser::observe);
     }
     Field field = Field.ofValues(parser, lacks, false);
-    field.addPlaceholders(annotations.treatment().placeholdersOf(name));
+    field.placeholders().addAll(annotations.treatment().placeholdersOf(name));
     return field;
   }
 
   private Field words(String name, List<String> known, Predicate<String> usual) {
     Vocabulary vocabulary = file.vocabulary(known);
-    if (file.isPrivate()) {
-      for (String word : known) {
-        String taken = known.get(vocabulary.find(word));
-        if (!taken.equals(word)) {
-          notes.warnOfColumn(
-              name,
-              "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
-              name,
-              Escape.quoted(word),
-              Escape.quoted(taken));
-          break;
-        }
+    Field field =
+        Field.ofWords(
+            new FileColumn(file, positions.get(name)),
+            name,
+            missing.inWords(usual).and(cell -> !vocabulary.has(cell)),
+            vocabulary,
+            false);
+    for (String word : file.isPrivate() ? known : List.<String>of()) {
+      String taken = known.get(vocabulary.find(word));
+      if (!taken.equals(word)) {
+        field.warn(
+            "%s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
+            Escape.quoted(word), Escape.quoted(taken));
+        break;
       }
     }
-    return Field.ofWords(
-        positions.get(name),
-        name,
-        missing.inWords(usual).and(cell -> !vocabulary.has(cell)),
-        vocabulary,
-        false);
+    return field;
   }
 
   public static Column asColumn(Label label) {

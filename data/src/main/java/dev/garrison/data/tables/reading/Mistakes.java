@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Collects the mistakes in a file's rows, so that one refusal names all their columns. Not
@@ -47,8 +46,9 @@ public final class Mistakes {
     this.fields = fields;
   }
 
-  public boolean isEmpty() {
-    return rows == 0;
+  /** Returns the number of rows that cannot be read. */
+  public long count() {
+    return rows;
   }
 
   /**
@@ -66,7 +66,7 @@ public final class Mistakes {
   }
 
   /** Records a row that cannot be read, with its first mistake. */
-  public void addRow(Row row, Mistake mistake) {
+  private void addRow(Row row, Mistake mistake) {
     if (rows++ < TableLimits.NAMED_MISTAKES) {
       named.add(file.explain(row, mistake));
       if (ofRow.isEmpty()
@@ -103,10 +103,7 @@ public final class Mistakes {
     addRow(first, mistake);
     int limit = file.notes().isAboutStoredFile() ? MAX_LOOKAHEAD_ROWS : 0;
     try {
-      Stream.generate(file::next)
-          .limit(limit)
-          .takeWhile(row -> row != null)
-          .forEach(row -> check(row, parser));
+      file.rows().limit(limit).forEach(row -> check(row, parser));
     } catch (UserException later) {
       // The earlier mistakes come first, and the next attempt reports this one.
       return file.notes().refusal(causes()).because(later);

@@ -1,10 +1,9 @@
 package dev.garrison.data.tables.reading;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Counts what each source's cells in one column show about their notation. Not thread-safe. */
@@ -22,8 +21,8 @@ public final class NotationEvidence {
     double midpoints;
   }
 
-  /** By the source's number; null for a source without such cells. */
-  private final List<Proofs> proofs = new ArrayList<>();
+  /** By the source's number. */
+  private final Map<Integer, Proofs> proofs = new HashMap<>();
 
   private final BitSet bareIntegers = new BitSet();
   private final Map<String, BitSet> sourcesByUnit = new LinkedHashMap<>();
@@ -48,31 +47,17 @@ public final class NotationEvidence {
   }
 
   private Proofs proofsOf(int source) {
-    while (proofs.size() <= source) {
-      proofs.add(null);
-    }
-    if (proofs.get(source) == null) {
-      proofs.set(source, new Proofs());
-    }
-    return proofs.get(source);
-  }
-
-  private boolean hasProofs(int source) {
-    return source < proofs.size() && proofs.get(source) != null;
+    return proofs.computeIfAbsent(source, _ -> new Proofs());
   }
 
   /** Returns the convention that more of a source's cells prove; {@code MIXED} for a tie. */
   public Convention prevailing(int source) {
-    return hasProofs(source)
-        ? Convention.ofCounts(proofs.get(source).first, proofs.get(source).second)
-        : Convention.OPEN;
+    return Convention.ofCounts(proofsOf(source).first, proofsOf(source).second);
   }
 
   /** Returns the first line in which a source proves a convention, or 0 if it never does. */
   long lineOf(int source, Convention convention) {
-    if (!hasProofs(source)) {
-      return 0;
-    }
+
     Proofs own = proofs.get(source);
     return convention == Convention.FIRST ? own.lineOfFirst : own.lineOfSecond;
   }

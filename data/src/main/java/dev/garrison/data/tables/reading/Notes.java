@@ -3,6 +3,7 @@ package dev.garrison.data.tables.reading;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
+import com.google.errorprone.annotations.FormatMethod;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
@@ -89,6 +90,16 @@ public final class Notes {
     add(TableNote.ofText(Harm.NONE, text));
   }
 
+  @FormatMethod
+  public void info(String template, Object... values) {
+    info(template.formatted(values));
+  }
+
+  @FormatMethod
+  public void warn(String template, Object... values) {
+    warn(template.formatted(values));
+  }
+
   /** Warns about the whole file. */
   public void warn(String text) {
     add(TableNote.ofText(Harm.MISREAD, text));
@@ -102,11 +113,6 @@ public final class Notes {
   /** Warns that a column may be misread. The notes with one template share a line. */
   public void warnOfColumn(String column, String template, Object... values) {
     add(TableNote.ofColumn(Harm.MISREAD, column, template, values));
-  }
-
-  /** Warns that a column may reveal more than its owner expects. */
-  public void warnOfPrivacy(String column, String template, Object... values) {
-    add(TableNote.ofColumn(Harm.PRIVACY, column, template, values));
   }
 
   /** Warns that rows are lost. */
@@ -154,16 +160,6 @@ public final class Notes {
     }
   }
 
-  /** Holds the notes back during an action, and logs them even if it fails. */
-  public void holdDuring(Runnable action) {
-    hold();
-    try {
-      action.run();
-    } finally {
-      release();
-    }
-  }
-
   /** Logs the notes that were held back. */
   public void flush() {
     NoteGroup.byCause(pending).forEach(group -> log.execute(new Line(file, group)));
@@ -187,10 +183,6 @@ public final class Notes {
     margins.merge(choice, margin, Math::min);
   }
 
-  public void addProse(String column) {
-    prose.add(column);
-  }
-
   public void setSourceInput(Optional<String> column) {
     sourceInput = column;
   }
@@ -207,6 +199,7 @@ public final class Notes {
     return margins;
   }
 
+  /** Returns the columns that look like free text. Callers add to it. */
   public Set<String> prose() {
     return prose;
   }
@@ -228,6 +221,11 @@ public final class Notes {
 
   public UserException refusal(String problem) {
     return new UserException(about(problem));
+  }
+
+  @FormatMethod
+  public UserException refusal(String template, Object... values) {
+    return refusal(template.formatted(values));
   }
 
   public String about(String text) {

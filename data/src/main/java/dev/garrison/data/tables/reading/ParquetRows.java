@@ -24,8 +24,8 @@ final class ParquetRows implements RowSource {
         Optional.of(new Row(line, table.columns().keySet().stream().map(Words::tidy).toList()));
     if (!table.unreadableNotes().isEmpty()) {
       notes.warn(
-          "its notes on the columns cannot be read (%s), so units of durations and time zones may be lost; write it again"
-              .formatted(Notes.some(table.unreadableNotes())));
+          "its notes on the columns cannot be read (%s), so units of durations and time zones may be lost; write it again",
+          Notes.some(table.unreadableNotes()));
     }
     if (types.size() > TableLimits.COLUMNS) {
       throw new UserException(

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The rows of a text or a sheet under a privacy budget. Given the {@link PrivateLayout}, each row's
@@ -62,7 +61,7 @@ public final class PrivateRecords implements RowSource {
     Row top = layout.top();
     int skipped = hasHeader ? Math.toIntExact(top.line() - 1) : format.skipLines();
     if (skipped > format.skipLines()) {
-      notes.info("the table begins in line %d; the text above it is skipped".formatted(top.line()));
+      notes.info("the table begins in line %d; the text above it is skipped", top.line());
     }
     Optional<Row> names =
         supplied ? Optional.of(mapping.header(top.width(), notes)) : Optional.empty();
@@ -80,7 +79,7 @@ public final class PrivateRecords implements RowSource {
             lineBreaks,
             notes);
     if (hasHeader) {
-      names = Optional.of(rows.readHeader());
+      names = Optional.of(Closing.onFailure(rows::close, rows::readHeader));
     }
     return TableFile.ofPrivate(rows, names, names.orElse(apparent), format, mapping, notes);
   }
@@ -100,16 +99,9 @@ public final class PrivateRecords implements RowSource {
   }
 
   private Row readHeader() {
-    try {
-      Row names = tidy(source.next());
-      header = Optional.of(names);
-      return layout.numbered()
-          ? new Row(names.line(), Stream.concat(Stream.of(""), names.cells().stream()).toList())
-          : names;
-    } catch (RuntimeException e) {
-      close();
-      throw e;
-    }
+    Row names = tidy(source.next());
+    header = Optional.of(names);
+    return layout.numbered() ? names.afterIndex() : names;
   }
 
   @Override
@@ -162,8 +154,8 @@ public final class PrivateRecords implements RowSource {
     int last = full.size() - 1;
     if (last > 0 && ((full.get(0) && full.get(last)) || full.subList(1, last).contains(true))) {
       throw notes.refusal(
-          "lines %d to %d look like several rows, but quotation marks join them, so that one row could hide others from the privacy budget; remove the stray mark, or say line-breaks:true if a program quoted the cells"
-              .formatted(row.line() - last, row.line()));
+          "lines %d to %d look like several rows, but quotation marks join them, so that one row could hide others from the privacy budget; remove the stray mark, or say line-breaks:true if a program quoted the cells",
+          row.line() - last, row.line());
     }
   }
 

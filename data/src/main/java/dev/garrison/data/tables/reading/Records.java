@@ -85,12 +85,7 @@ final class Records implements RowSource {
     } catch (UserException e) {
       throw new UserException("csv: " + e.getMessage(), e);
     }
-    try {
-      return new Records(text, format, expected, notes);
-    } catch (RuntimeException e) {
-      text.close();
-      throw e;
-    }
+    return Closing.onFailure(text::close, () -> new Records(text, format, expected, notes));
   }
 
   /** The first lines, of which the skipped ones are empty. */
@@ -130,8 +125,8 @@ final class Records implements RowSource {
     joinedRows.add(cells, line, lineBreaks);
     if (cells.size() > TableLimits.COLUMNS) {
       throw notes.refusal(
-          "line %d has %d cells, more than the limit of %d columns; store such data as arrays (npz)"
-              .formatted(line, cells.size(), TableLimits.COLUMNS));
+          "line %d has %d cells, more than the limit of %d columns; store such data as arrays (npz)",
+          line, cells.size(), TableLimits.COLUMNS);
     }
     List<String> original = verbatim.restore(cells);
     if (!literal) {
@@ -178,8 +173,7 @@ final class Records implements RowSource {
     Matcher next = LINE.matcher(head);
     for (int k = 0; k < lines; k++) {
       if (!next.lookingAt()) {
-        throw notes.refusal(
-            "skip-lines:%d: at most %d lines can be skipped here".formatted(lines, k));
+        throw notes.refusal("skip-lines:%d: at most %d lines can be skipped here", lines, k);
       }
       next.region(next.end(), head.length());
     }
@@ -207,8 +201,8 @@ final class Records implements RowSource {
     public int read(char[] target, int offset, int length) throws IOException {
       if (rowLength > TableLimits.ROW_LENGTH) {
         throw notes.refusal(
-            "line %d: the row is longer than the limit of %d characters; check that its quotes are closed"
-                .formatted(line + 1, TableLimits.ROW_LENGTH));
+            "line %d: the row is longer than the limit of %d characters; check that its quotes are closed",
+            line + 1, TableLimits.ROW_LENGTH);
       }
       int early = head.read(target, offset, length);
       int count = early < 0 ? decode(target, offset, length) : early;

@@ -3,6 +3,7 @@ package dev.garrison.data.tables.reading;
 import dev.garrison.data.cells.DurationCell;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A row of a file.
@@ -44,11 +45,7 @@ public record Row(
 
   /** The number that the file stores in a cell, rather than as text; otherwise NaN. */
   public double stored(int position) {
-    return written instanceof StoredCells all
-            && position < all.size()
-            && (cells instanceof StoredCells || cell(position).equals(all.get(position)))
-        ? all.number(position)
-        : Double.NaN;
+    return StoredCells.number(typed(position));
   }
 
   /**
@@ -73,5 +70,10 @@ public record Row(
 
   public int filled() {
     return cells.size() - Collections.frequency(cells, "");
+  }
+
+  /** Returns this header with an empty name for a first column that it lacks. */
+  Row afterIndex() {
+    return new Row(line, Stream.concat(Stream.of(""), cells.stream()).toList());
   }
 }

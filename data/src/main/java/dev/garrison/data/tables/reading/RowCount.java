@@ -22,8 +22,8 @@ public final class RowCount {
     if (sparseBytes + rows * (BYTES_PER_ROW + (double) Double.BYTES * columns)
         > HEAP_SHARE * HEAP) {
       throw notes.refusal(
-          "more than %d rows of %d columns do not fit in %d MB of memory; raise -Xmx in GARRISON_JAVA_OPTS, or drop columns, or stream it as shards (garrison data --write-manifest)"
-              .formatted(rows - 1, columns, HEAP >> 20));
+          "more than %d rows of %d columns do not fit in %d MB of memory; raise -Xmx in GARRISON_JAVA_OPTS, or drop columns, or stream it as shards (garrison data --write-manifest)",
+          rows - 1, columns, HEAP >> 20);
     }
   }
 

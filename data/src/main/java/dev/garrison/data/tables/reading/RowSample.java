@@ -73,8 +73,8 @@ public final class RowSample {
     if (!names(file).equals(names)) {
       throw file.notes()
           .refusal(
-              "has other columns than the first shard (%s), or another order (%s); write all alike, or give schema:FILE"
-                  .formatted(first.names().describe(), file.names().describe()));
+              "has other columns than the first shard (%s), or another order (%s); write all alike, or give schema:FILE",
+              first.names().describe(), file.names().describe());
     }
   }
 

@@ -61,8 +61,8 @@ final class SheetCells {
     } else if (cell.getValue() == null && cell.getType() == CellType.FORMULA && !warnedOfFormula) {
       warnedOfFormula = true;
       notes.warn(
-          "formulas without a stored result, like %s, count as missing; if they should have one, open the workbook in a spreadsheet program and save it"
-              .formatted(cell.getAddress()));
+          "formulas without a stored result, like %s, count as missing; if they should have one, open the workbook in a spreadsheet program and save it",
+          cell.getAddress());
     }
     String text = cell.getText();
     return text.isBlank()

@@ -43,8 +43,8 @@ final class SheetChoice {
         .findFirst()
         .orElseThrow(() ->
             notes.refusal(
-                "has no sheet %s; give a position from 0 on, or one of %s"
-                    .formatted(Escape.quoted(name), names(sheets))));
+                "has no sheet %s; give a position from 0 on, or one of %s",
+                Escape.quoted(name), names(sheets)));
   }
 
   /** The first of the visible sheets that fit best. */
@@ -60,7 +60,7 @@ final class SheetChoice {
     if (visible.size() == 1) {
       return visible.get(0);
     } else if (visible.isEmpty() || expected.privately()) {
-      throw notes.refusal("has the sheets %s; choose one with sheet:NAME".formatted(names(sheets)));
+      throw notes.refusal("has the sheets %s; choose one with sheet:NAME", names(sheets));
     }
     Set<String> wanted =
         expected.names().stream().map(ColumnNames::key).collect(Collectors.toSet());

@@ -102,8 +102,8 @@ final class SheetRows implements RowSource {
     if (!fillsMerged && !warnedOfMerging && !merged.filledIn(number, values).isEmpty()) {
       warnedOfMerging = true;
       notes.warn(
-          "merged cells give their value only to their first row, so cells like %s count as missing; unmerge them and fill in each row"
-              .formatted(merged.filledIn(number, values)));
+          "merged cells give their value only to their first row, so cells like %s count as missing; unmerge them and fill in each row",
+          merged.filledIn(number, values));
     }
     return new Line(number, Arrays.asList(fillsMerged ? filled : values));
   }
@@ -125,8 +125,8 @@ final class SheetRows implements RowSource {
       if (line.values().size() > width && !warnedOfWidth) {
         warnedOfWidth = true;
         notes.warn(
-            "cells to the right of the table, as in line %d, are left out; if they are data, give their column a name"
-                .formatted(line.number()));
+            "cells to the right of the table, as in line %d, are left out; if they are data, give their column a name",
+            line.number());
       }
       return new Row(line.number(), new StoredCells(Arrays.copyOf(line.values().toArray(), width)));
     } catch (RuntimeException e) {
@@ -136,8 +136,8 @@ final class SheetRows implements RowSource {
 
   private void warnOfUncomputed(List<String> addresses) {
     notes.warn(
-        "formulas without a stored result, like %s, are read as the 0 that stands in for it; open the workbook in a spreadsheet program, recalculate it and save it"
-            .formatted(Notes.some(addresses)));
+        "formulas without a stored result, like %s, are read as the 0 that stands in for it; open the workbook in a spreadsheet program, recalculate it and save it",
+        Notes.some(addresses));
   }
 
   @Override

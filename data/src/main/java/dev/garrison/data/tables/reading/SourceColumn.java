@@ -3,13 +3,11 @@ package dev.garrison.data.tables.reading;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
-import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.sources.SourceList;
 import dev.garrison.experiments.RowSources;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,15 +16,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reads who supplied each row of one file, and leaves out the unwanted rows. Not thread-safe. */
-public final class SourceColumn {
+public final class SourceColumn extends FileColumn {
   /** One bad source needs two others to outvote it. */
   public static final int MIN_SOURCES = 3;
 
   /** With more sources per row than this, the column is a row's identifier. */
   public static final double MAX_SOURCES_PER_ROW = 0.9;
 
-  private final TableFile file;
-  private final int position;
   private final Set<String> excluded;
   private final boolean required;
   private final Predicate<Row> strayLabel;
@@ -41,8 +37,7 @@ public final class SourceColumn {
       Set<String> excluded,
       boolean required,
       Predicate<Row> strayLabel) {
-    this.file = file;
-    this.position = position;
+    super(file, position);
     this.excluded = excluded;
     this.required = required;
     this.strayLabel = strayLabel;
@@ -56,7 +51,7 @@ public final class SourceColumn {
   public static Optional<SourceColumn> of(
       TableFile file, TableOptions options, Predicate<Row> strayLabel) {
     Set<String> excluded = SourceList.parse(options.excludeSources().orElse(""));
-    Optional<Integer> found = position(file, options);
+    Optional<Integer> found = options.source().map(name -> file.names().resolve("source", name));
     if (options.readsBySource()) {
       found.ifPresent(file.sources()::readFrom);
     }
@@ -80,37 +75,24 @@ public final class SourceColumn {
         .map(k -> new SourceColumn(test, k, excluded, false, row -> false));
   }
 
-  public int position() {
-    return position;
-  }
-
-  public String name() {
-    return file.names().get(position);
-  }
-
   public boolean excludes(Row row) {
     return excluded.contains(row.cell(position));
   }
 
   /** Returns the input that holds the sources, if a table has one. */
-  public static Optional<Field> inputIn(Fields fields, TableFile file, TableOptions options) {
-    return position(file, options)
-        .flatMap(k -> fields.inputs().stream().filter(input -> input.position() == k).findFirst());
-  }
-
-  private static Optional<Integer> position(TableFile file, TableOptions options) {
-    return options.source().map(name -> file.names().resolve("source", name));
+  public Optional<Field> inputIn(Fields fields) {
+    return fields.inputs().stream().filter(input -> input.position == position).findFirst();
   }
 
   /** Refuses any use of the column but as a category. */
   public void checkUse(Fields fields) {
     file.checkFlat(position);
     if (fields.label().position() == position) {
-      throw refusal("is the label; give --source the column that says who supplied each row");
+      throw refusal("%s is the label; give --source the column that says who supplied each row");
     } else if (fields.inputs().stream()
         .anyMatch(input -> input.position() == position && input.kind() != Kind.CATEGORY)) {
       throw refusal(
-          "names the sources, so it can be an input only as a category; take it out of number, date, text or the schema");
+          "%s names the sources, so it can be an input only as a category; take it out of number, date, text or the schema");
     }
   }
 
@@ -125,8 +107,8 @@ public final class SourceColumn {
       throw new Mistake(
           row,
           () ->
-              "column %s: is empty, but each row needs its source; fill it in, with one name like unknown for all such rows"
-                  .formatted(name()));
+              this
+                  + ": is empty, but each row needs its source; fill it in, with one name like unknown for all such rows");
     }
     known.putIfAbsent(source, source);
     if (strayLabel.test(row)) {
@@ -154,10 +136,9 @@ public final class SourceColumn {
     if (!rejected.isEmpty()) {
       file.notes()
           .warn(
-              "most sources label with a few classes, so %s with other numbers are left out, from %s; task:regression or task:classification keeps them"
-                  .formatted(
-                      Phrases.count(rejected.size(), "row"),
-                      Notes.some(ImmutableList.sortedCopyOf(rejected.elementSet()))));
+              "most sources label with a few classes, so %s with other numbers are left out, from %s; task:regression or task:classification keeps them",
+              Phrases.count(rejected.size(), "row"),
+              Notes.some(ImmutableList.sortedCopyOf(rejected.elementSet())));
     }
     return sources;
   }
@@ -166,38 +147,29 @@ public final class SourceColumn {
     for (String source : excluded) {
       if (!skipped.contains(source)) {
         throw refusal(
-            "has no source %s; give exclude-sources names like %s"
-                .formatted(
-                    Escape.quoted(source),
-                    Escape.excerpt(SourceList.format(known.keySet().stream().limit(2).toList()))));
+            "%s has no source %s; give exclude-sources names like %s",
+            Escape.quoted(source),
+            Escape.excerpt(SourceList.format(known.keySet().stream().limit(2).toList())));
       }
     }
     if (count < MIN_SOURCES && excluded.isEmpty()) {
       throw refusal(
-          "has only %s, and it takes %d to outvote a bad one; name a finer column, or leave --source out%s"
-              .formatted(Phrases.count(count, "source"), MIN_SOURCES, ColumnNames.RESHAPE));
+          "%s has only %s, and it takes %d to outvote a bad one; name a finer column, or leave --source out%s",
+          Phrases.count(count, "source"), MIN_SOURCES, ColumnNames.RESHAPE);
     } else if (count > MAX_SOURCES_PER_ROW * byRow.size()) {
       throw refusal(
-          "has %d different values in %d rows, so it names rows and not their sources; give --source a column like the rater or the branch"
-              .formatted(count, byRow.size()));
+          "%s has %d different values in %d rows, so it names rows and not their sources; give --source a column like the rater or the branch",
+          count, byRow.size());
     }
   }
 
   private void warnOfSpellings() {
-    Map<String, String> first = new HashMap<>();
-    for (String source : known.keySet()) {
-      String other = first.putIfAbsent(Words.alike(source), source);
-      if (other != null) {
-        file.notes()
-            .warn(
-                "%s and %s count as two sources; if they are one, spell them alike"
-                    .formatted(Escape.quoted(other), Escape.quoted(source)));
-        return;
-      }
-    }
-  }
-
-  private UserException refusal(String problem) {
-    return file.notes().refusal("column " + Escape.excerpt(name()) + " " + problem);
+    Words.alikeGroups(known.keySet(), Words::alike).stream()
+        .findFirst()
+        .ifPresent(same ->
+            file.notes()
+                .warn(
+                    "%s and %s count as two sources; if they are one, spell them alike",
+                    Escape.quoted(same.get(0)), Escape.quoted(same.get(1))));
   }
 }

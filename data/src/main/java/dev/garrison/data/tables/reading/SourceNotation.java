@@ -5,9 +5,10 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.data.tables.reading.NotationVote.Fit;
 import dev.garrison.data.tables.reading.NotationVote.Presumption;
 import dev.garrison.experiments.schema.Scaling;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -17,16 +18,16 @@ import java.util.stream.IntStream;
  * Settles one column's decimal mark or date order for each source. The source's cells in this
  * column decide, then those in its other columns, and then a {@link NotationVote}. Not thread-safe.
  */
-public final class SourceNotation {
-  private final TableFile file;
+public final class SourceNotation extends FileColumn {
+
   private final FileSources sources;
-  private final String column;
+
   private final boolean date;
   private final NotationEvidence evidence = new NotationEvidence();
   private final Supplier<NotationVote> vote = Suppliers.memoize(this::holdVote);
 
   /** How each source's ambiguous cells are read. */
-  private final List<Convention> applied = new ArrayList<>();
+  private final Map<Integer, Convention> applied = new HashMap<>();
 
   /** Each reason gets one note, however many sources share it. */
   private final Set<Reason> reported = new HashSet<>();
@@ -44,9 +45,8 @@ public final class SourceNotation {
     GUESSED
   }
 
-  SourceNotation(TableFile file, String column, boolean date) {
-    this.file = file;
-    this.column = column;
+  SourceNotation(TableFile file, int position, String name, boolean date) {
+    super(file, position, name);
     this.date = date;
     sources = file.sources();
   }
@@ -106,17 +106,14 @@ public final class SourceNotation {
     Convention own = proven(source);
     Convention chosen = own.isDecided() ? own : askOthers(source, cell, presumed);
     if (chosen.isDecided()) {
-      while (applied.size() <= source) {
-        applied.add(Convention.OPEN);
-      }
-      applied.set(source, chosen);
+      applied.put(source, chosen);
       explain(row, cell, readings, presumed);
     }
     return chosen;
   }
 
   private Convention applied(int source) {
-    return source < applied.size() ? applied.get(source) : Convention.OPEN;
+    return applied.getOrDefault(source, Convention.OPEN);
   }
 
   private Convention proven(int source) {
@@ -184,44 +181,39 @@ public final class SourceNotation {
         ofSchema == chosen
             || vote.get().votes().contains(chosen)
             || (presumed.plausible() && file.separator() != ';');
+    String value = ValueParser.show(date, chosen.pick(readings));
     String reading =
-        "%s: column %s: %s is read as %s"
-            .formatted(
-                row.place(),
-                Escape.excerpt(column),
-                Escape.quoted(cell),
-                ValueParser.show(date, chosen.pick(readings)));
+        "%s: %s: %s is read as %s".formatted(row.place(), this, Escape.quoted(cell), value);
     String otherValue = ValueParser.show(date, other.pick(readings));
 
     if (evidence.lineOf(source, other) > 0) {
       if (reported.add(Reason.MIXED_CELLS)) {
-        warn(
+        tell(
             "%s, but the same source has the other notation in line %d; write all cells of %s in one way",
             reading, evidence.lineOf(source, other), named(this::isMixed));
       }
     } else if (proven && usual != chosen && sources.count() > 1) {
       if (reported.add(Reason.UNUSUAL_CELLS)) {
-        warn(
+        tell(
             "%s, as line %d shows, but that notation is seen only in %s; if it means %s, correct such lines",
             reading, lineOfProof(source), named(k -> proven(k) == chosen), otherValue);
       }
     } else if (proven) {
       if (!decimalPoint && reported.add(Reason.OWN_CELLS)) {
-        file.notes().infoOnColumn(column, "%s, like the source's other cells", reading);
+        file.notes().infoOnColumn(name, "%s, like the source's other cells", reading);
       }
     } else if (disputed) {
       if (reported.add(Reason.DISPUTED)) {
         warn(
-            "column %s: cells like %s are read as %s where their source shows no notation, although the other notation is seen in %s; if they mean %s, say "
+            "%s: cells like %s are read as %s where their source shows no notation, although the other notation is seen in %s; if they mean %s, say "
                 + other.argument(date),
-            Escape.excerpt(column),
             Escape.quoted(cell),
-            ValueParser.show(date, chosen.pick(readings)),
+            value,
             named(k -> proven(k) == other),
             otherValue);
       }
     } else if (!(decimalPoint && supported) && reported.add(Reason.GUESSED)) {
-      warn("%s; if it means %s, say " + other.argument(date), reading, otherValue);
+      tell("%s; if it means %s, say " + other.argument(date), reading, otherValue);
     }
   }
 
@@ -245,7 +237,7 @@ public final class SourceNotation {
         IntStream.range(0, sources.count()).filter(wanted).mapToObj(sources::name).toList());
   }
 
-  private void warn(String template, Object... values) {
-    file.notes().warnOfColumn(column, template, values);
+  private void tell(String template, Object... values) {
+    file.notes().warnOfColumn(name, template, values);
   }
 }

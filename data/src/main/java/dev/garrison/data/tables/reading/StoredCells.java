@@ -30,8 +30,8 @@ public final class StoredCells extends AbstractList<String> {
   }
 
   /** NaN unless the cell is a finite number. */
-  double number(int position) {
-    return bare(values[position]) instanceof Number number && Double.isFinite(number.doubleValue())
+  static double number(Object value) {
+    return bare(value) instanceof Number number && Double.isFinite(number.doubleValue())
         ? number.doubleValue()
         : Double.NaN;
   }

@@ -6,7 +6,6 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.cells.RowNames;
 import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +13,12 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One pass over the examples of a table's file, without titles, header and empty rows. */
@@ -81,7 +81,7 @@ public final class TableFile implements AutoCloseable {
                 : layout.find(named, expected, numericNames);
     Row top = first.get(start.titles());
     if (start.titles() > 0) {
-      notes.info("the table begins in line %d; the text above it is skipped".formatted(top.line()));
+      notes.info("the table begins in line %d; the text above it is skipped", top.line());
     }
     header = start.header() ? Optional.of(top) : Optional.empty();
     sample =
@@ -91,10 +91,9 @@ public final class TableFile implements AutoCloseable {
           new ColumnNames(Optional.of(mapping.header(top.width(), notes)), top.width(), notes);
     } else if (lacksIndexName(top)) {
       notes.warn(
-          "line %d has one name too few, so each row's first cell is taken for its name or number, as R writes it; otherwise add the name"
-              .formatted(top.line()));
-      Row padded = new Row(top.line(), Stream.concat(Stream.of(""), top.cells().stream()).toList());
-      written = new ColumnNames(Optional.of(padded), padded.width(), notes);
+          "line %d has one name too few, so each row's first cell is taken for its name or number, as R writes it; otherwise add the name",
+          top.line());
+      written = new ColumnNames(Optional.of(top.afterIndex()), top.width() + 1, notes);
     } else {
       written = new ColumnNames(header, width(top), notes);
       if (start.header() && !format.literal() && isText() && written.size() == top.width()) {
@@ -169,12 +168,11 @@ public final class TableFile implements AutoCloseable {
       if (!entry.replacements().isEmpty()
           && !replaced.contains(k)
           && (!sample.isEmpty() || last != null)) {
-        notes.warnOfColumn(
-            entry.name(),
-            "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
-            entry.name(),
-            Notes.some(entry.cells().words()),
-            Escape.quoted(Iterables.getFirst(sample, last).cell(k)));
+        new FileColumn(this, k)
+            .warn(
+                "%s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
+                Notes.some(entry.cells().words()),
+                Escape.quoted(Iterables.getFirst(sample, last).cell(k)));
       }
     });
   }
@@ -206,7 +204,7 @@ public final class TableFile implements AutoCloseable {
   }
 
   public boolean isDuration(int position) {
-    return records instanceof ParquetRows parquet && parquet.isDuration(position);
+    return parquet().filter(rows -> rows.isDuration(position)).isPresent();
   }
 
   public boolean isNested(int position) {
@@ -215,19 +213,15 @@ public final class TableFile implements AutoCloseable {
 
   /** Refuses the columns that are to be used, but hold lists or the like. */
   public void checkFlat(int... positions) {
-    List<TableNote> problems = new ArrayList<>();
-    for (int k : positions) {
-      if (isNested(k)) {
-        problems.add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                names.get(k),
-                "column %s is nested, such as a list, a map or a struct; flatten it, or leave it out with %s",
-                Escape.excerpt(names.get(k)),
-                ListArgument.of("drop", names.get(k))));
-      }
-    }
-    notes.refuseIfAny(problems);
+    notes.refuseIfAny(
+        IntStream.of(positions)
+            .filter(this::isNested)
+            .mapToObj(k -> new FileColumn(this, k))
+            .map(column ->
+                column.warning(
+                    "%s is nested, such as a list, a map or a struct; flatten it, or leave it out with %s",
+                    column.argument(Kind.DROP)))
+            .toList());
   }
 
   /** The columns before the mapping renamed any. */
@@ -268,14 +262,15 @@ public final class TableFile implements AutoCloseable {
     List<String> sources = mapping.sources(expected);
     RowSource records =
         FileFormat.rows(file, format, new FileFormat.Expectation(sources, false), notes);
-    return closingOnFailure(
-        records, () -> new TableFile(records, format, sources, numericNames, mapping, notes));
+    return Closing.onFailure(
+        records::close,
+        () -> new TableFile(records, format, sources, numericNames, mapping, notes));
   }
 
   /** Reads a source that states its header. */
   public static TableFile of(RowSource rows, TableFormat format, Notes notes) {
-    return closingOnFailure(
-        rows, () -> new TableFile(rows, format, List.of(), false, Mapping.NONE, notes));
+    return Closing.onFailure(
+        rows::close, () -> new TableFile(rows, format, List.of(), false, Mapping.NONE, notes));
   }
 
   /** Reads rows whose layout is settled, and offers no {@link #sample} to guess from. */
@@ -286,17 +281,8 @@ public final class TableFile implements AutoCloseable {
       TableFormat format,
       Mapping mapping,
       Notes notes) {
-    return closingOnFailure(
-        rows, () -> new TableFile(rows, header, apparent, format, mapping, notes));
-  }
-
-  private static TableFile closingOnFailure(RowSource rows, Supplier<TableFile> opener) {
-    try {
-      return opener.get();
-    } catch (RuntimeException e) {
-      rows.close();
-      throw e;
-    }
+    return Closing.onFailure(
+        rows::close, () -> new TableFile(rows, header, apparent, format, mapping, notes));
   }
 
   private List<Row> firstRows() {
@@ -418,8 +404,8 @@ public final class TableFile implements AutoCloseable {
     warnOfJoinedRows();
     if (skipped > 0) {
       notes.info(
-          "skipped %s without data (the first in line %d)"
-              .formatted(Phrases.count(skipped, "row"), firstSkipped));
+          "skipped %s without data (the first in line %d)",
+          Phrases.count(skipped, "row"), firstSkipped);
     }
     totalsWarning().ifPresent(notes::add);
   }
@@ -538,5 +524,15 @@ public final class TableFile implements AutoCloseable {
       notes.release();
     }
     records.close();
+  }
+
+  /** Returns the remaining examples, whose width is not checked. */
+  public Stream<Row> rows() {
+    return Stream.generate(this::next).takeWhile(Objects::nonNull);
+  }
+
+  /** Returns those of the remaining examples that have a cell for each column. */
+  public Stream<Row> wholeRows() {
+    return rows().filter(row -> row.width() == names.size());
   }
 }

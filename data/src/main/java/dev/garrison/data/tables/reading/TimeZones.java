@@ -13,14 +13,12 @@ import java.util.regex.Pattern;
 final class TimeZones {
   private static final Pattern OFFSET = Pattern.compile("[-+]\\d\\d:?(\\d\\d)?");
 
-  private final String column;
-  private final Notes notes;
+  private final FileColumn column;
   private String offset = "";
   private String bare = "";
 
-  TimeZones(String column, Notes notes) {
+  TimeZones(FileColumn column) {
     this.column = column;
-    this.notes = notes;
   }
 
   /** Takes a valid date. */
@@ -58,23 +56,17 @@ final class TimeZones {
     if (offset.isEmpty() && OFFSET.matcher(trained).matches()) {
       warnOfBare(trained, "the training rows");
     } else if (!offset.isEmpty() && trained.isEmpty()) {
-      notes.warnOfColumn(
-          column,
-          "column %s: times with the zone %s are converted to UTC, but the schema records no zone; if the training rows had local times, leave the zone off",
-          column,
+      column.warn(
+          "%s: times with the zone %s are converted to UTC, but the schema records no zone; if the training rows had local times, leave the zone off",
           offset);
     }
   }
 
   private void warnOfBare(String zone, String others) {
     if (!bare.isEmpty() && !zone.isEmpty()) {
-      notes.warnOfColumn(
-          column,
-          "column %s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time",
-          column,
-          Escape.quoted(bare),
-          others,
-          zone);
+      column.warn(
+          "%s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time",
+          Escape.quoted(bare), others, zone);
     }
   }
 }

@@ -7,31 +7,26 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The column that a privacy budget names. No schema has a say in how it is read. One thread. */
-public final class UnitColumn {
+public final class UnitColumn extends FileColumn {
   private static final Pattern ROUNDED =
       Pattern.compile("-?(\\d[.,]\\d+[eE]\\+?\\d\\d|(9\\d{15}|\\d{17,})[.,]0+)");
 
-  private final String name;
-  private final int position;
   private final Notes notes;
   private final Map<String, String> spellings = new HashMap<>();
   private final Map<String, Integer> numbers = new HashMap<>();
   private boolean warned;
 
   public UnitColumn(TableFile file, String name, Notes notes) {
-    this.name = name;
+    super(
+        file,
+        file.names().find(Words.tidy(name)).orElseThrow(() -> notes.refusal(missing(file, name))),
+        name);
     this.notes = notes;
-    position =
-        file.names().find(Words.tidy(name)).orElseThrow(() -> notes.refusal(missing(file, name)));
   }
 
   public static String missing(TableFile file, String name) {
     return "lacks the column %s, which is the privacy budget's unit (%s); correct unit: in the budget, add the column, or rename one with mapping:FILE"
         .formatted(Escape.quoted(name), file.names().describe());
-  }
-
-  public int position() {
-    return position;
   }
 
   /**
@@ -40,13 +35,13 @@ public final class UnitColumn {
    * @throws Mistake if the row has no key, since it could then be anybody's
    */
   public long of(Row row) throws Mistake {
-    Optional<String> key = PersonKeys.of(row.cell(position));
-    if (key.isEmpty()) {
-      throw new Mistake(
-          row, () -> "column " + name + ": the privacy budget needs each row's key; fill it in");
-    }
+    String key =
+        PersonKeys.of(cell(row))
+            .orElseThrow(() ->
+                new Mistake(
+                    row, () -> this + ": the privacy budget needs each row's key; fill it in"));
     checkSpelling(row);
-    return numbers.computeIfAbsent(key.get(), unused -> numbers.size());
+    return numbers.computeIfAbsent(key, unused -> numbers.size());
   }
 
   /** Warns of the first key that resembles an earlier one. */
@@ -57,21 +52,18 @@ public final class UnitColumn {
     }
     if (ROUNDED.matcher(key.get()).matches()) {
       warned = true;
-      notes.warnOfPrivacy(
-          name,
-          "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text",
-          name,
-          Escape.quoted(key.get()));
+      notes.add(
+          privacyWarning(
+              "%s: keys like %s may have lost digits, so that several persons share one; export the keys as text",
+              Escape.quoted(key.get())));
     }
     String first = spellings.computeIfAbsent(PersonKeys.alike(key.get()), unused -> key.get());
     if (!first.equals(key.get())) {
       warned = true;
-      notes.warnOfPrivacy(
-          name,
-          "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike",
-          name,
-          Escape.quoted(first),
-          Escape.quoted(key.get()));
+      notes.add(
+          privacyWarning(
+              "%s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike",
+              Escape.quoted(first), Escape.quoted(key.get())));
     }
   }
 }

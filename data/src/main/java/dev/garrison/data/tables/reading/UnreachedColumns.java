@@ -57,8 +57,8 @@ record UnreachedColumns(int count) {
       List<String> last =
           IntStream.range(names.size() - count, names.size()).mapToObj(names::get).toList();
       notes.warn(
-          "the rows end before the header does, so these columns count as empty: %s; if the rows lack other cells instead, correct the header"
-              .formatted(Notes.some(last)));
+          "the rows end before the header does, so these columns count as empty: %s; if the rows lack other cells instead, correct the header",
+          Notes.some(last));
     }
   }
 }

@@ -4,8 +4,6 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.data.cells.DurationColumn;
 import dev.garrison.data.cells.DurationUnit;
 import dev.garrison.data.cells.ZonedCell;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Notation;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -19,13 +17,12 @@ import java.util.function.DoubleUnaryOperator;
  * guessed and a date refused. If the rows have sources, a {@link SourceNotation} decides for each
  * of them. One thread.
  */
-public final class ValueParser {
-  private final TableFile file;
-  final String column;
+public final class ValueParser extends FileColumn {
+
   final boolean date;
   private final Convention ordered;
   private final Optional<DoubleUnaryOperator> conversion;
-  final int position;
+
   private final Optional<Mapping.Entry> mapping;
   private final TimeZones zones;
   private final DurationColumn durations = new DurationColumn();
@@ -54,18 +51,17 @@ public final class ValueParser {
   private boolean warnedOfPercent;
   private boolean warnedOfYear;
 
-  public ValueParser(TableFile file, int position, String column, boolean date) {
-    this.file = file;
-    this.column = column;
+  public ValueParser(TableFile file, int position, String name, boolean date) {
+    super(file, position, name);
     this.date = date;
-    conversion = file.conversion(column);
-    this.position = position;
+    conversion = file.conversion(name);
+
     mapping = file.mappingOf(position);
-    zones = new TimeZones(column, file.notes());
+    zones = new TimeZones(this);
     ordered = Convention.of(date, file.format().decimal(), file.format().dates());
     bySource =
         file.sources().areKnown()
-            ? Optional.of(new SourceNotation(file, column, date))
+            ? Optional.of(new SourceNotation(file, position, name, date))
             : Optional.empty();
   }
 
@@ -224,7 +220,7 @@ public final class ValueParser {
                     + (bySource.isPresent()
                         ? ", or leave the argument out to read each source in its own way"
                         : "");
-        throw mistake(row, cell, "does not go with " + ordered.argument(date) + "; " + remedy);
+        throw mistake(row, "does not go with " + ordered.argument(date) + "; " + remedy);
       }
       return ordered.pick(readings);
     } else if (bySource.isPresent()) {
@@ -234,7 +230,7 @@ public final class ValueParser {
       applied = decide(row, cell, readings);
     }
     if (applied.and(Convention.of(readings)) == Convention.MIXED) {
-      throw mistake(row, cell, "contradicts how earlier cells were read; " + remedy());
+      throw mistake(row, "contradicts how earlier cells were read; " + remedy());
     }
     return readings.isAmbiguous() ? applied.pick(readings) : readings.any();
   }
@@ -245,7 +241,6 @@ public final class ValueParser {
       if (notation.refutes(row, readings)) {
         throw mistake(
             row,
-            cell,
             "contradicts how the source's earlier cells were read; save the rows as one file, or "
                 + remedy());
       }
@@ -257,13 +252,13 @@ public final class ValueParser {
     survey.run();
     Convention settled = notation.settle(row, cell, readings);
     if (!settled.isDecided()) {
-      throw unknownOrder(row, cell);
+      throw unknownOrder(row);
     }
     return settled.pick(readings);
   }
 
-  private Mistake unknownOrder(Row row, String cell) {
-    return mistake(row, cell, "may begin with the day or with the month; " + remedy());
+  private Mistake unknownOrder(Row row) {
+    return mistake(row, "may begin with the day or with the month; " + remedy());
   }
 
   private Convention decide(Row row, String cell, Readings readings) throws Mistake {
@@ -271,12 +266,11 @@ public final class ValueParser {
     if (proven == Convention.MIXED) {
       throw mistake(
           row,
-          cell,
           "can be read in two ways, and the column has cells of both; "
               + remedy()
               + " to find the others");
     } else if (date && !known.isDecided()) {
-      throw unknownOrder(row, cell);
+      throw unknownOrder(row);
     }
     boolean point = cell.contains(".");
     Convention chosen = known.or(Numbers.guessMark(cell, file.separator(), bareIntegers));
@@ -289,14 +283,13 @@ public final class ValueParser {
       Convention other = chosen.opposite();
       String reading =
           "line %d: column %s: %s is read as %s"
-              .formatted(
-                  row.line(), column, Escape.quoted(cell), show(date, chosen.pick(readings)));
+              .formatted(row.line(), name, Escape.quoted(cell), show(date, chosen.pick(readings)));
       if (proven.isDecided()) {
-        file.notes().infoOnColumn(column, "%s, like the column's other cells", reading);
+        file.notes().infoOnColumn(name, "%s, like the column's other cells", reading);
       } else {
         file.notes()
             .warnOfColumn(
-                column,
+                name,
                 "%s; if it means %s, say " + other.argument(date),
                 reading,
                 show(date, other.pick(readings)));
@@ -315,40 +308,19 @@ public final class ValueParser {
       return;
     }
     if (!usualUnit.isEmpty() && !found.equals(usualUnit)) {
-      throw mistake(
-          row,
-          cell,
-          "has another unit than the " + usualUnit + " of most sources; convert the column to one");
+      throw otherUnit(row, usualUnit + " of most sources");
     } else if (!unit.isEmpty() && mixesUnits) {
-      file.notes()
-          .warnOfColumn(
-              column,
-              "column %s: has cells in both %s and %s; convert it to one unit",
-              column,
-              unit,
-              found);
+      warn("%s: has cells in both %s and %s; convert it to one unit", unit, found);
       return;
     } else if (!unit.isEmpty()) {
-      throw mistake(
-          row,
-          cell,
-          "has another unit than the "
-              + unit
-              + " of earlier cells"
-              + ownerOfUnit
-              + "; convert the column to one");
+      throw otherUnit(row, unit + " of earlier cells" + ownerOfUnit);
     }
     unit = found;
     ownerOfUnit = row.source().isBlank() ? "" : ", as in " + row.place();
-    file.notes()
-        .infoOnColumn(
-            column,
-            "column %s: cells like %s are read as "
-                + timeForm
-                    .map(form -> form.values)
-                    .orElse(unit.equals("%") ? "hundredths" : "numbers"),
-            column,
-            Escape.quoted(cell));
+    info(
+        "%s: cells like %s are read as "
+            + timeForm.map(form -> form.values).orElse(unit.equals("%") ? "hundredths" : "numbers"),
+        Escape.quoted(cell));
   }
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
@@ -377,19 +349,16 @@ public final class ValueParser {
       zones.compare(expected);
       return;
     }
-    durations.warning(column).ifPresent(file.notes()::add);
+    durations.warning(name).ifPresent(file.notes()::add);
 
     if (conversion.isPresent()
         || unit.equals(expected)
         || (unit.isEmpty() && !(unitless && expected.equals("%")))) {
       return;
     }
-    file.notes()
-        .warnOfColumn(
-            column,
-            "column %s: %s; write them as in training, or correct the column's \"unit\" in the schema",
-            column,
-            unitsDiffer(unit, expected));
+    warn(
+        "%s: %s; write them as in training, or correct the column's \"unit\" in the schema",
+        unitsDiffer(unit, expected));
   }
 
   /** Returns a clause that names both units. */
@@ -409,15 +378,12 @@ public final class ValueParser {
     unitless |= readings.unit().isEmpty() && readings.any() != 0;
     if (unitless && unit.equals("%") && !warnedOfPercent) {
       warnedOfPercent = true;
-      file.notes()
-          .warnOfColumn(
-              column,
-              "column %s: only some cells have a percent sign%s; 5%% is read as 0.05, but 5 as 5",
-              column,
-              ownerOfUnit
-                  + (readings.unit().isEmpty() && !row.source().isBlank()
-                      ? ", and unlike " + row.place()
-                      : ""));
+      warn(
+          "%s: only some cells have a percent sign%s; 5%% is read as 0.05, but 5 as 5",
+          ownerOfUnit
+              + (readings.unit().isEmpty() && !row.source().isBlank()
+                  ? ", and unlike " + row.place()
+                  : ""));
     }
   }
 
@@ -427,12 +393,9 @@ public final class ValueParser {
             ? Dates.hasShortYear(cell)
             : timeForm.isPresent() && TimeForm.hasShortYear(cell))) {
       warnedOfYear = true;
-      file.notes()
-          .warnOfColumn(
-              column,
-              "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits",
-              column,
-              Escape.quoted(cell));
+      warn(
+          "%s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits",
+          Escape.quoted(cell));
     }
   }
 
@@ -446,11 +409,12 @@ public final class ValueParser {
     return "say " + Convention.FIRST.argument(date) + " or " + Convention.SECOND.argument(date);
   }
 
-  private Mistake mistake(Row row, String cell, String problem) {
+  private Mistake otherUnit(Row row, String usual) {
+    return mistake(row, "has another unit than the " + usual + "; convert the column to one");
+  }
+
+  private Mistake mistake(Row row, String problem) {
     return Mistake.inCell(
-        row,
-        () ->
-            TableNote.ofColumn(Harm.MISREAD, column, "column %s: %s ", column, Escape.quoted(cell))
-                .followedBy(problem));
+        row, () -> warning("%s: %s ", Escape.quoted(cell(row))).followedBy(problem));
   }
 }

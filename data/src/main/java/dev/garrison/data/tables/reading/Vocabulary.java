@@ -20,7 +20,7 @@ public final class Vocabulary {
   private final Map<String, Integer> spellings = new HashMap<>();
   private final Map<String, Integer> same = new HashMap<>();
   private final Map<String, Integer> alike = new HashMap<>();
-  private boolean folds;
+
   private UnaryOperator<String> key = UnaryOperator.identity();
 
   private Predicate<String> caseless = _ -> false;
@@ -62,7 +62,7 @@ public final class Vocabulary {
   public static Vocabulary ignoringCase(Predicate<String> caseless) {
     Vocabulary classes = new Vocabulary(false);
     classes.caseless = caseless;
-    classes.folds = true;
+
     return classes;
   }
 
@@ -71,7 +71,7 @@ public final class Vocabulary {
    * those if case is ignored.
    */
   int learn(String word) {
-    boolean ignoresCase = folds && caseless.test(word.toLowerCase(Locale.ROOT));
+    boolean ignoresCase = !literal && caseless.test(word.toLowerCase(Locale.ROOT));
     Integer number = spellings.get(word);
     if (number == null) {
       String meaning = literal ? word : Words.same(word);
@@ -98,7 +98,8 @@ public final class Vocabulary {
 
   /** Returns whether spellings were merged only because letter case is ignored. */
   public boolean mergedCases() {
-    return folds && spellings.keySet().stream().map(Words::same).distinct().count() > words.size();
+    return !counts.isEmpty()
+        && spellings.keySet().stream().map(Words::same).distinct().count() > words.size();
   }
 
   /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */

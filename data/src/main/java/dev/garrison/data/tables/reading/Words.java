@@ -1,8 +1,11 @@
 package dev.garrison.data.tables.reading;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.Multimaps;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Spellings of one word. */
@@ -66,5 +69,12 @@ public final class Words {
       text = Double.toString(Double.parseDouble(text));
     }
     return text.toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the groups of several words that have one key, in the words' order. */
+  public static List<List<String>> alikeGroups(Iterable<String> words, UnaryOperator<String> key) {
+    return Multimaps.asMap(Multimaps.index(words, key::apply)).values().stream()
+        .filter(group -> group.size() > 1)
+        .toList();
   }
 }

@@ -97,8 +97,8 @@ final class WorkbookFormat implements FileFormat {
         ? known
         : notes
             .refusal(
-                "is damaged, or an unusual workbook such as Strict Open XML (%s); save it again as an ordinary .xlsx, or as CSV"
-                    .formatted(Escape.excerpt(Reason.of(e))))
+                "is damaged, or an unusual workbook such as Strict Open XML (%s); save it again as an ordinary .xlsx, or as CSV",
+                Escape.excerpt(Reason.of(e)))
             .because(e);
   }
 }
