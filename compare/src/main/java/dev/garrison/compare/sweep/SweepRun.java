@@ -43,12 +43,15 @@ import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.pages.PageServer;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.process.Machine;
+import dev.garrison.runner.provenance.RunDevice;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -345,6 +348,9 @@ final class SweepRun implements AutoCloseable {
       new Batch(list, progress, new Batch.Listener() {})
           .makeOn(engine, Sweep.class, processes, true, stop);
     }
+    if (missing.stream().anyMatch(SweepRun::usesGpu)) {
+      printDevices(stage.runs());
+    }
     ListMultimap<String, Path> failed = LinkedListMultimap.create();
     for (StoredRun run : stage.runs()) {
       run.failure().ifPresent(reason -> failed.put(reason, run.folder().resolve(StoredRun.LOG)));
@@ -355,12 +361,24 @@ final class SweepRun implements AutoCloseable {
     return stage.missing().isEmpty();
   }
 
+  private static boolean usesGpu(Manifest run) {
+    return run.settings().has("gpu") && run.settings().get("gpu").getAsBoolean();
+  }
+
+  /** The runs say what they computed on, since they may have been made on other machines. */
+  private static void printDevices(Collection<StoredRun> runs) {
+    runs.stream()
+        .flatMap(run -> SavedRun.findIntact(run.folder()).stream())
+        .flatMap(run -> RunDevice.name(run.parts().getLast().getAsJsonObject("machine")).stream())
+        .distinct()
+        .forEach(name -> System.err.println("device: " + name));
+  }
+
   private int processes(List<Manifest> runs) throws IOException {
     if (SweepOptions.PROCESSES.isGiven(arguments) || !engine.isLocal()) {
       return SweepOptions.PROCESSES.find(arguments).orElse(engine.usualProcesses());
     }
-    if (runs.size() == 1
-        || runs.stream().anyMatch(run -> run.settings().get("gpu").getAsBoolean())) {
+    if (runs.size() == 1 || runs.stream().anyMatch(SweepRun::usesGpu)) {
       return 1;
     }
     long need = Cost.memory(manifests, runs, stop);

@@ -1,5 +1,6 @@
 package dev.garrison.runner.provenance;
 
+import com.google.gson.JsonObject;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.NvidiaDriver;
 import dev.garrison.runner.config.RunConfig;
@@ -21,6 +22,23 @@ public final class RunDevice {
         : Optional.empty();
   }
 
+  /** The device of a run in this process. */
+  private static String name(RunConfig config) {
+    return gpu(config).orElseGet(() -> processor(Processor.describe()));
+  }
+
+  /** The device in a {@code run.json}'s description of its machine; early releases name none. */
+  public static Optional<String> name(JsonObject machine) {
+    if (machine.has("gpu")) {
+      return Optional.of(machine.get("gpu").getAsString());
+    }
+    return Optional.ofNullable(machine.get("processor")).map(text -> processor(text.getAsString()));
+  }
+
+  private static String processor(String description) {
+    return "the processor (" + description + ")";
+  }
+
   /** Logs the device of a run with {@code --use-gpu}, and why that is no GPU. */
   public static void announce(RunConfig config) {
     if (!config.behaviour().gpu()) {
@@ -28,10 +46,7 @@ public final class RunDevice {
     }
     Optional<String> card = gpu(config);
     boolean server = config.cluster().isPresent();
-    LOG.info(
-        "device: {}{}",
-        card.orElseGet(() -> "the processor (" + Processor.describe() + ")"),
-        server ? ", for the server" : "");
+    LOG.info("device: {}{}", name(config), server ? ", for the server" : "");
     // A cluster's server needs no card
     if (card.isEmpty() && (!server || NvidiaDriver.firstCard().isPresent())) {
       LOG.warn("--use-gpu: computing on the CPU: {}", Devices.whyNoGpu());
