@@ -3,7 +3,6 @@ package dev.garrison.experiments;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import dev.garrison.core.marks.Internal;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -16,7 +15,6 @@ import java.util.Optional;
  * Asks NVIDIA's driver for its cards. TensorFlow's C interface does not name them, and sees none
  * without its libraries for GPUs. Thread-safe.
  */
-@Internal
 @SuppressWarnings("restricted")
 public final class NvidiaDriver {
   private static final int SUCCESS = 0;
