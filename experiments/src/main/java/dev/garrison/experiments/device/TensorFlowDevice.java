@@ -76,6 +76,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
    * Returns the bytes that TensorFlow may take on a GPU: what was free when this process first used
    * it, less a reserve for NVIDIA's libraries. Empty for the processor.
    */
+  @Override
   public OptionalLong memory() {
     return isGpu() ? OptionalLong.of(context.memoryLimit()) : OptionalLong.empty();
   }
