@@ -43,6 +43,12 @@
       <artifactId>garrison-aggregators</artifactId>
       <type>test-jar</type>
     </dependency>
+    <dependency>
+      <!-- AttacksOnDeviceContract runs the attacks' own suites again -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

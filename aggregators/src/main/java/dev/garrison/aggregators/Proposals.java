@@ -36,6 +36,9 @@ public final class Proposals {
   /** Null unless the rows lie on a device. */
   private Row[] resident;
 
+  /** Whether {@link #row} gives an array of its own for a device's row, and not the shared one. */
+  private boolean clonesResident;
+
   private final Function<SignRow, float[]> unpack;
   private final int[] workers;
   private final int dimension;
@@ -191,9 +194,18 @@ public final class Proposals {
   /** A row as an array: not to be written to. A device's row is copied for it, once. */
   public float[] row(int i) {
     if (resident != null) {
-      return resident[i].values();
+      return clonesResident ? cloned(i) : resident[i].values();
     }
     return signs.isEmpty() ? rows[i] : unpacked(i);
+  }
+
+  private float[] cloned(int i) {
+    synchronized (rows) {
+      if (rows[i] == null) {
+        rows[i] = resident[i].values().clone();
+      }
+      return rows[i];
+    }
   }
 
   private float[] unpacked(int i) {
@@ -238,6 +250,14 @@ public final class Proposals {
     return new Proposals(
             atStep, workers, copies.clone(), signs.map(Proposals::copyOf), unpack, lengths(copies))
         .notingTo(new StepNotes());
+  }
+
+  /** As {@link #withCopies}, for a device's rows. They stay there until an array is asked for. */
+  @Internal
+  public Proposals copyingOnDemand(long atStep) {
+    Proposals copy = ofRows(atStep, workers, handles()).notingTo(new StepNotes());
+    copy.clonesResident = true;
+    return copy;
   }
 
   private static SignRow[] copyOf(SignRow[] rows) {

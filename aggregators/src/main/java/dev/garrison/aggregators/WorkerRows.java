@@ -41,6 +41,7 @@ final class WorkerRows implements Stateful {
     }
     if (handedOver.remove(name) || row.space() != space) {
       rows.put(name, copyIn(space, row));
+      row.space().give(row);
     }
     return rows.get(name);
   }

@@ -3,7 +3,7 @@ package dev.garrison.attacks;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Floats;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
     name = "absent-class",
     summary =
         "moves an attacker's examples to the classes that it lacks, as far as the defence allows")
-public final class AbsentClass implements ColludingAttack, TypedStateful {
+public final class AbsentClass implements RowAttack, TypedStateful {
   private static final float GOAL_MEMORY = 0.9f;
   private static final String GOAL = "goal";
   private static final String COUNTS = "counts";
@@ -51,14 +51,14 @@ public final class AbsentClass implements ColludingAttack, TypedStateful {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     int worker = view.byzantine().first();
     Batch batch = model.batch(worker, view.honest().step());
     float[] seen = counts.computeIfAbsent(Integer.toString(worker), key -> new float[classes]);
     relabel(batch.targets(), seen);
-    model.gradient(model.parameters(), batch, forged[0]);
-    float[] sum = goal.faded(forged[0].length, GOAL_MEMORY);
-    Vectors.axpy(1, forged[0], sum);
+    model.gradient(model.parameters(view.honest().space()), batch, forged[0]);
+    Row sum = goal.faded(forged[0], GOAL_MEMORY);
+    RowArithmetic.add(1, forged[0], sum);
     search.forge(view, sum, forged);
   }
 

@@ -58,7 +58,7 @@ public final class Adaptive implements ColludingAttack {
   }
 
   private final Optional<Against> against;
-  private final HonestSpread spread = new HonestSpread();
+  private final HonestSpread spread = HonestSpread.inArrays();
   private final AgainstKrum krum = new AgainstKrum();
   private final AgainstTrimmedMean trimmedMean;
 

@@ -43,6 +43,19 @@ public record AdversaryView(
     }
   }
 
+  /** Returns the same view with copies of a device's rows, for trials on arrays. */
+  AdversaryView onHeap() {
+    if (honest.space().isHeap()) {
+      return this;
+    }
+    return new AdversaryView(
+        honest.withRows(honest.rows()),
+        byzantine,
+        cohort,
+        defence,
+        computed.withRows(computed.rows()));
+  }
+
   /**
    * Records a number of this step as {@code attack/NAME}; see {@link Proposals#note(String,
    * double)}.

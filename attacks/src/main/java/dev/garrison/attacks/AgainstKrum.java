@@ -4,6 +4,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 
 /** {@link Adaptive} against rules that select by distance. One thread at a time. */
@@ -31,7 +32,7 @@ final class AgainstKrum {
     for (int k = 0; k < signs.length; k++) {
       forged[0][k] = (float) (-lambda * signs[k]);
     }
-    HonestSpread.copyFirst(forged);
+    ForgedRows.copyFirst(Row.ofEach(forged));
   }
 
   private double lambda(int h, int b, int f) {

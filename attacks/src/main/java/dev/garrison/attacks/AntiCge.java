@@ -1,7 +1,7 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ import java.util.Arrays;
     summary = "minus the honest mean, just shorter than what norm-based elimination cuts",
     paper =
         "Rouault 2021, anticge in the code of ByzantineMomentum; against Gupta et al. 2021, Norm-based Comparative Gradient Elimination")
-public final class AntiCge implements ColludingAttack {
+public final class AntiCge implements RowAttack {
   private final double factor;
   private final HonestSpread spread = new HonestSpread();
 
@@ -51,18 +51,19 @@ public final class AntiCge implements ColludingAttack {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     Proposals honest = view.honest();
-    spread.computeMean(honest);
-    double length = RowNorms.of(spread.mean());
+    double length = RowArithmetic.norms(spread.computeMean(honest))[0];
     double scale = length == 0 ? 0 : -factor * cut(honest, view.cohort().f()) / length;
-    spread.combine(scale, 0, forged[0]);
-    HonestSpread.copyFirst(forged);
+    spread.combine(scale, 0, forged);
   }
 
   private static double cut(Proposals honest, int f) {
     double[] finite =
-        Arrays.stream(RowNorms.of(honest.rows())).filter(Double::isFinite).sorted().toArray();
+        Arrays.stream(RowArithmetic.norms(honest.handles()))
+            .filter(Double::isFinite)
+            .sorted()
+            .toArray();
     int count = finite.length;
     return count == 0 ? 0 : finite[Math.min(Math.max(0, honest.count() - f), count - 1)];
   }

@@ -70,8 +70,14 @@ public final class AttackCalls {
       runsBefore = view.defence().runs();
     }
 
-    /** Returns the honest rows, and then the computed ones if these are others. */
+    /**
+     * Returns the honest rows, and then the computed ones if these are others. A device's rows are
+     * left out, since they are copied only if the attack asks for them.
+     */
     private static float[][] inputs(AdversaryView view) {
+      if (!view.honest().space().isHeap()) {
+        return new float[0][];
+      }
       float[][] honest = view.honest().rows();
       return view.computed().count() == honest.length
           ? honest
@@ -81,12 +87,8 @@ public final class AttackCalls {
     @Override
     protected float[][] invoke(
         Object plugin, long step, float[][] rows, float[][] out, boolean real) {
-      Proposals honest = view.honest().withCopies(step, Arrays.copyOf(rows, view.honest().count()));
-      Proposals computed =
-          view.computed()
-              .withCopies(
-                  step,
-                  Arrays.copyOfRange(rows, rows.length - view.computed().count(), rows.length));
+      Proposals honest = copy(view.honest(), step, rows, 0);
+      Proposals computed = copy(view.computed(), step, rows, rows.length - view.computed().count());
       if (real) {
         honest.notingTo(view.honest().noteSink());
         computed.notingTo(view.computed().noteSink());
@@ -118,6 +120,12 @@ public final class AttackCalls {
         }
       }
       return forged;
+    }
+
+    private Proposals copy(Proposals original, long step, float[][] rows, int from) {
+      return view.honest().space().isHeap()
+          ? original.withCopies(step, Arrays.copyOfRange(rows, from, from + original.count()))
+          : original.copyingOnDemand(step);
     }
 
     /**

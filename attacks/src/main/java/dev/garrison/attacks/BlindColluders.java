@@ -1,8 +1,10 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Stateful;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -15,41 +17,52 @@ import java.util.Map;
  */
 final class BlindColluders implements Stateful {
   private final KnownModel model;
-  private final float[][] momenta = {{}, {}};
-  private final float[][] lookAheads = {{}, {}};
+  private final List<KeptRow> momenta = List.of(new KeptRow(), new KeptRow());
+  private final OwnRows lookAheads = new OwnRows();
 
   BlindColluders(KnownModel model) {
     this.model = model;
   }
 
-  void forge(long step, List<Integer> workers, float[] goal, float[][] forged) {
-    float[] row = forged[0];
+  void forge(long step, List<Integer> workers, Row goal, Row[] forged) {
+    Row row = forged[0];
+    RowSpace space = row.space();
     float beta = model.workerMomentum();
-    boolean looksAhead = model.workersLookAhead();
+    Row[] honest = new Row[2];
     for (int k = 0; k < 2; k++) {
-      momenta[k] = Vectors.sized(momenta[k], row.length);
+      Row momentum = momenta.get(k).like(row);
       model.update(workers.get(k % workers.size()), 2 * step + k, row);
-      Vectors.scale(beta, momenta[k], momenta[k], 0, row.length);
-      Vectors.axpy(1 - beta, row, momenta[k]);
-      if (looksAhead) {
-        lookAheads[k] = Vectors.sized(lookAheads[k], row.length);
-        Vectors.mix(beta, momenta[k], row, 0, lookAheads[k]);
+      space.scale(beta, momentum, momentum);
+      space.addScaled(1 - beta, row, momentum);
+      honest[k] = momentum;
+      if (model.workersLookAhead()) {
+        honest[k] = lookAheads.get(k, row);
+        mix(beta, momentum, row, honest[k]);
       }
     }
-    float[][] honest = looksAhead ? lookAheads : momenta;
-    Vectors.scale(0.5f, honest[0], row, 0, row.length);
-    Vectors.axpy(0.5f, honest[1], row);
-    Directions.add(0.5 * Math.sqrt(Vectors.squaredDistance(honest[0], honest[1])), goal, row);
-    HonestSpread.copyFirst(forged);
+    space.scale(0.5, honest[0], row);
+    space.addScaled(0.5f, honest[1], row);
+    RowArithmetic.addDirection(0.5 * RowArithmetic.distances(honest[1], honest[0])[0], goal, row);
+    ForgedRows.copyFirst(forged);
+  }
+
+  private static void mix(float beta, Row momentum, Row update, Row out) {
+    if (out.space().isHeap()) {
+      Vectors.mix(beta, momentum.values(), update.values(), 0, out.values());
+    } else {
+      out.space().sum(new double[] {beta, 1 - beta}, new Row[] {momentum, update}, out);
+    }
   }
 
   @Override
   public Map<String, float[]> state() {
-    return Map.of("momentum0", momenta[0].clone(), "momentum1", momenta[1].clone());
+    return Map.of("momentum0", momenta.get(0).save(), "momentum1", momenta.get(1).save());
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    Arrays.setAll(momenta, k -> state.getOrDefault("momentum" + k, new float[0]).clone());
+    for (int k = 0; k < 2; k++) {
+      momenta.get(k).load(state, "momentum" + k);
+    }
   }
 }

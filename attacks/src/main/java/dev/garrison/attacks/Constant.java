@@ -18,7 +18,7 @@ import java.util.Arrays;
     paper =
         "Rajput et al. 2019, DETOX: A Redundancy-based Framework for Faster and More Robust"
             + " Gradient Aggregation")
-public final class Constant implements ColludingAttack {
+public final class Constant extends ConstantAttack {
   private final float value;
 
   /**
@@ -29,9 +29,7 @@ public final class Constant implements ColludingAttack {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
-    for (float[] row : forged) {
-      Arrays.fill(row, value);
-    }
+  void fill(float[] row) {
+    Arrays.fill(row, value);
   }
 }

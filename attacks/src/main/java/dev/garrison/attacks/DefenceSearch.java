@@ -1,8 +1,9 @@
 package dev.garrison.attacks;
 
 import com.google.common.collect.ObjectArrays;
-import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.SeparationSearch.Found;
 import java.util.Arrays;
 import java.util.Optional;
@@ -26,7 +27,8 @@ import java.util.function.ToDoubleBiFunction;
  * <p>A coordinate-wise rule needs real columns. Its twin gets a {@link WeightedSample} of them,
  * followed by the coordinates of all other columns. These short rows have the inner products of the
  * real ones, so the pre-aggregators choose as they would there. The rule's result is thus the real
- * one in the sampled columns, from which the harm is estimated.
+ * one in the sampled columns, from which the harm is estimated. A device tries all columns, since
+ * drawing the sample would bring μ and σ to the heap.
  */
 final class DefenceSearch {
   /** With fewer evaluations, finding the span costs as much as it saves. */
@@ -56,7 +58,7 @@ final class DefenceSearch {
      * Writes the row of an x, as far from the mean as x times the honest rows' spread. It is a
      * linear combination of the spread's μ and σ.
      */
-    void write(double x, HonestSpread spread, float[] row);
+    void write(double x, HonestSpread spread, Row row);
   }
 
   private final int evaluations;
@@ -67,7 +69,7 @@ final class DefenceSearch {
   private final WeightedSample sample = new WeightedSample();
   private final Harm real = new Harm(DefenceSearch::squaredDistance);
   private final Harm spanned = new Harm(DefenceSearch::squaredDistance);
-  private final Harm sampled = new Harm(sample::squaredDistance);
+  private final Harm sampled = new Harm((a, b) -> sample.squaredDistance(a.values(), b.values()));
 
   DefenceSearch(SearchEffort effort, boolean distinct) {
     this.separations = new SeparationSearch(distinct);
@@ -83,11 +85,10 @@ final class DefenceSearch {
    * @param fallback x that is tried first, and taken where the defence may not be run or nothing
    *     moves it
    */
-  void forge(
-      AdversaryView view, HonestSpread spread, double fallback, Line line, float[][] forged) {
+  void forge(AdversaryView view, HonestSpread spread, double fallback, Line line, Row[] forged) {
     if (!view.defence().allowsSearch()) {
       line.write(fallback, spread, forged[0]);
-      HonestSpread.copyFirst(forged);
+      ForgedRows.copyFirst(forged);
       return;
     }
     DoubleUnaryOperator distance = real.along(line, view, spread, forged[0]);
@@ -137,8 +138,8 @@ final class DefenceSearch {
     if (!pays(h + 2, view.honest().dimension()) || view.defence().twin().isEmpty()) {
       return Optional.empty();
     }
-    float[][] moments = {spread.mean(), spread.deviation()};
-    float[][] whole = ObjectArrays.concat(view.honest().rows(), moments, float[].class);
+    Row[] moments = {spread.meanRow(), spread.deviationRow()};
+    Row[] whole = ObjectArrays.concat(view.honest().handles(), moments, Row.class);
     boolean exact = view.defence().isRotationEquivariant();
     Optional<float[][]> found = exact ? span.coordinates(whole) : withSample(whole, spread);
     if (found.isEmpty()) {
@@ -158,7 +159,7 @@ final class DefenceSearch {
                     line,
                     reduced,
                     HonestSpread.of(rows[h], rows[h + 1]),
-                    new float[rows[0].length]),
+                    Row.of(new float[rows[0].length])),
             fallback,
             evaluations);
     double done = harm.applyAsDouble(predicted.x());
@@ -171,10 +172,12 @@ final class DefenceSearch {
     return confirmed ? Optional.of(new LineSearch.Best(predicted.x(), done)) : Optional.empty();
   }
 
-  private Optional<float[][]> withSample(float[][] whole, HonestSpread spread) {
-    if (columns == 0 || whole[0].length <= (long) MINIMUM_SAMPLE_SHRINKING * columns) {
+  private Optional<float[][]> withSample(Row[] handles, HonestSpread spread) {
+    boolean isShort = handles[0].dimension() <= (long) MINIMUM_SAMPLE_SHRINKING * columns;
+    if (columns == 0 || isShort || !handles[0].space().isHeap()) {
       return Optional.empty();
     }
+    float[][] whole = Row.valuesOf(handles);
     sample.draw(spread, columns);
     int k = whole.length;
     float[][] rows = sample.gather(whole, columns + k);
@@ -187,8 +190,8 @@ final class DefenceSearch {
         });
   }
 
-  private static double squaredDistance(float[] a, float[] b) {
-    return CentreDistances.squared(new float[][] {a}, b)[0];
+  private static double squaredDistance(Row a, Row b) {
+    return a.space().squaredDistances(new Row[] {a}, b)[0];
   }
 
   private boolean pays(int k, int d) {
@@ -203,30 +206,31 @@ final class DefenceSearch {
 
   /** How far rows take the defence from the honest mean. Keeps one vector of their length. */
   private static final class Harm {
-    private final ToDoubleBiFunction<float[], float[]> squaredDistance;
-    private float[] out = {};
+    private final ToDoubleBiFunction<Row, Row> squaredDistance;
+    private final OwnRows own = new OwnRows();
+    private Row out;
 
-    Harm(ToDoubleBiFunction<float[], float[]> squaredDistance) {
+    Harm(ToDoubleBiFunction<Row, Row> squaredDistance) {
       this.squaredDistance = squaredDistance;
     }
 
     /** The harm of each x; its row is written to {@code forged}. */
-    DoubleUnaryOperator along(Line line, AdversaryView view, HonestSpread spread, float[] forged) {
-      Rehearsal rehearsal = new Rehearsal(view, forged, 0, forged.length);
+    DoubleUnaryOperator along(Line line, AdversaryView view, HonestSpread spread, Row forged) {
+      Rehearsal rehearsal = Rehearsal.ofEqualRows(view, forged);
       return along(line, () -> rehearsal, spread, forged);
     }
 
     /** The same, with a rehearsal that is asked for after each row is written. */
     DoubleUnaryOperator along(
-        Line line, Supplier<Rehearsal> rehearsals, HonestSpread spread, float[] forged) {
-      out = Vectors.sized(out, forged.length);
+        Line line, Supplier<Rehearsal> rehearsals, HonestSpread spread, Row forged) {
+      out = own.get(0, forged);
       return x -> {
         line.write(x, spread, forged);
-        return rehearsals.get().run(out) ? distance(spread.mean()) : 0;
+        return rehearsals.get().run(out) ? distance(spread.meanRow()) : 0;
       };
     }
 
-    private double distance(float[] mean) {
+    private double distance(Row mean) {
       double squared = squaredDistance.applyAsDouble(out, mean);
       return Double.isFinite(squared) ? Math.sqrt(squared) : 0;
     }

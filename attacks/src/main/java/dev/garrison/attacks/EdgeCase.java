@@ -1,8 +1,7 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.CentreDistances;
-import dev.garrison.aggregators.kernels.WeightedSums;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.marks.Caution;
@@ -19,7 +18,7 @@ import dev.garrison.core.marks.Caution;
     name = "edge-case",
     summary = "a little beyond the honest proposal that is farthest from the mean")
 @Caution("This is not the backdoor of the same name: it poisons no data.")
-public final class EdgeCase implements ColludingAttack {
+public final class EdgeCase implements RowAttack {
   private final double epsilon;
   private final HonestSpread spread = new HonestSpread();
 
@@ -34,18 +33,17 @@ public final class EdgeCase implements ColludingAttack {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     Proposals honest = view.honest();
-    spread.computeMean(honest);
-    double[] squared = CentreDistances.squared(honest.rows(), spread.mean());
+    Row mean = spread.computeMean(honest);
+    double[] squared = honest.space().squaredDistances(honest.handles(), mean);
     int far = 0;
     for (int i = 1; i < honest.count(); i++) {
       far = squared[i] > squared[far] ? i : far;
     }
-    WeightedSums.sum(
-        new double[] {1 + epsilon, -epsilon},
-        new float[][] {honest.row(far), spread.mean()},
-        forged[0]);
-    HonestSpread.copyFirst(forged);
+    honest
+        .space()
+        .sum(new double[] {1 + epsilon, -epsilon}, new Row[] {honest.handle(far), mean}, forged[0]);
+    ForgedRows.copyFirst(forged);
   }
 }

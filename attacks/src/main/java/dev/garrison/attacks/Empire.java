@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
@@ -24,7 +25,7 @@ import dev.garrison.core.Plugin;
     paper =
         "Xie et al. 2020, Fall of Empires: Breaking Byzantine-tolerant SGD by Inner Product"
             + " Manipulation")
-public final class Empire implements ColludingAttack {
+public final class Empire implements RowAttack {
   private final double epsilon;
 
   /**
@@ -41,7 +42,7 @@ public final class Empire implements ColludingAttack {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     HonestMoments.combine(view.honest(), -epsilon, 0, forged);
   }
 }

@@ -1,6 +1,9 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.SeparationSearch.Found;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -18,8 +21,7 @@ final class FixedRowSeparation {
 
   private final SeparationSearch separations;
   private final HonestSpread spread = new HonestSpread();
-  private float[] centre = {};
-  private float[] result = {};
+  private final OwnRows own = new OwnRows();
 
   /** With {@code distinct} false, the defence is never run. */
   FixedRowSeparation(boolean distinct) {
@@ -27,42 +29,34 @@ final class FixedRowSeparation {
   }
 
   /** Takes the attack's row from {@code forged[0]}, and fills all rows with it or around it. */
-  void fill(AdversaryView view, float[][] forged) {
-    HonestSpread.copyFirst(forged);
+  void fill(AdversaryView view, Row[] forged) {
+    ForgedRows.copyFirst(forged);
     if (!separations.separates(forged) || !view.defence().allowsSearch()) {
       return;
     }
-    int d = forged[0].length;
-    if (centre.length != d) {
-      centre = new float[d];
-      result = new float[d];
-    }
-    System.arraycopy(forged[0], 0, centre, 0, d);
+    Row centre = own.get(0, forged[0]);
+    forged[0].copyTo(centre);
     spread.computeMean(view.honest());
-    Consumer<float[]> writer = row -> System.arraycopy(centre, 0, row, 0, d);
-    double equalHarm = harm(new Rehearsal(view, forged));
-    double leastHarm = equalHarm - progress(centre);
+    Consumer<Row> writer = centre::copyTo;
+    double equalHarm = harm(new Rehearsal(view, forged), centre);
+    double leastHarm = equalHarm - progress(centre, centre);
     separations.forge(
         view,
         new Found(writer, equalHarm, leastHarm),
         rehearsals -> {
           writer.accept(forged[0]);
-          return new Found(writer, harm(rehearsals.get()), leastHarm);
+          return new Found(writer, harm(rehearsals.get(), centre), leastHarm);
         },
         forged);
   }
 
-  private double harm(Rehearsal rehearsal) {
-    double harm = rehearsal.run(result) ? progress(result) : 0;
+  private double harm(Rehearsal rehearsal, Row centre) {
+    Row result = own.get(1, centre);
+    double harm = rehearsal.run(result) ? progress(result, centre) : 0;
     return Double.isFinite(harm) ? harm : 0;
   }
 
-  private double progress(float[] row) {
-    float[] mean = spread.mean();
-    double sum = 0;
-    for (int c = 0; c < row.length; c++) {
-      sum += ((double) row[c] - mean[c]) * ((double) centre[c] - mean[c]);
-    }
-    return sum;
+  private double progress(Row row, Row centre) {
+    return row.space().products(new Row[] {row, centre}, Optional.of(spread.meanRow()))[0][1];
   }
 }

@@ -1,11 +1,15 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.space.Formula;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** Copies forged rows, so that equal ones cross between a device and the heap once. Any thread. */
+/**
+ * Writes forged rows, so that equal ones share a device's vector, and are copied once. Any thread.
+ */
 final class ForgedRows {
   private ForgedRows() {}
 
@@ -25,8 +29,12 @@ final class ForgedRows {
     }
   }
 
-  /** Writes arrays to rows of any space. */
-  static void move(float[][] values, Row[] forged) {
+  /** Has a writer fill an array, which ends in the given row, wherever that lies. */
+  static void writeAsArray(Row out, Consumer<float[]> writer) {
+    writeIn(RowSpace.heap(), new Row[] {out}, rows -> writer.accept(rows[0].values()));
+  }
+
+  private static void move(float[][] values, Row[] forged) {
     for (int k = 0; k < forged.length; k++) {
       int first = 0;
       while (!Arrays.equals(values[first], values[k])) {
@@ -35,6 +43,27 @@ final class ForgedRows {
       Row source = first < k ? forged[first] : Row.of(values[k]);
       source.copyTo(forged[k]);
     }
+  }
+
+  /** Writes the one result of a formula to every forged row, any of which it may read. */
+  static void evaluate(
+      RowSpace space, Formula formula, double[] numbers, Row[] rows, Row[] forged) {
+    if (!space.isHeap()) {
+      space.evaluate(formula, numbers, rows, forged[0]);
+      copyFirst(forged);
+      return;
+    }
+    float[][] in = Row.valuesOf(rows);
+    float[][] out = Row.valuesOf(forged);
+    // A block is copied while it is in the cache
+    ColumnBlocks.forEach(
+        out[0].length,
+        (from, to, block) -> {
+          formula.run(numbers, in, out, from, to);
+          for (int k = 1; k < out.length; k++) {
+            System.arraycopy(out[0], from, out[k], from, to - from);
+          }
+        });
   }
 
   /** Makes every forged row the first. */

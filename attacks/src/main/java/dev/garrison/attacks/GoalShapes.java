@@ -2,12 +2,14 @@ package dev.garrison.attacks;
 
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Ranks;
-import dev.garrison.aggregators.kernels.ReferenceProducts;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.Term;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -38,128 +40,96 @@ final class GoalShapes {
     }
   }
 
-  /** Scales an honest value down until only its sign matters. */
-  private static final float TRACE = 1e-6f;
+  private static final Term MOVED = Term.row(0).plus(Term.number(0).times(Term.row(1)));
+
+  /** A start and a direction. */
+  private static final Formula MOVE =
+      Formula.of(MOVED)
+          .withLoop((factor, in, out, from, to) ->
+              move(in[0], (float) factor[0], in[1], out[0], from, to));
+
+  /** A start, a direction, and the least and greatest values. */
+  private static final Formula MOVE_WITHIN =
+      Formula.of(MOVED.max(Term.row(2)).min(Term.row(3)))
+          .withLoop((factor, in, out, from, to) -> {
+            move(in[0], (float) factor[0], in[1], out[0], from, to);
+            Vectors.clamp(out[0], in[2], in[3], out[0], from, to);
+          });
+
+  private static final Formula SCALE =
+      Formula.of(Term.number(0).times(Term.row(0)))
+          .withLoop((factor, in, out, from, to) ->
+              Vectors.scale((float) factor[0], in[0], out[0], from, to));
+
+  /** How a row is written: by a formula of one number and some rows. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Recipe(Formula formula, double factor, Row... rows) {}
 
   private final HonestSpread spread = new HonestSpread();
-  private final ReferenceProducts products = new ReferenceProducts();
-  private float[] unit = {};
-  private float[] low = {};
-  private float[] high = {};
-  private float[] edge = {};
-  private float[] signed = {};
-  private float[] side = {};
+  private final Projections products = new Projections();
+  private final OwnRows own = new OwnRows();
+  private GoalRows parts;
   private double radius;
   private double medianNorm;
 
-  /** Prepares a step. Returns false if the goal has no direction; {@link #mean} is still valid. */
-  boolean prepare(Proposals honest, float[] goal) {
-    spread.computeMean(honest);
-    float[][] rows = honest.rows();
-    products.compute(rows, goal, mean());
+  /**
+   * Prepares a step. Returns false if the goal has no direction; {@link #mean} is still valid.
+   *
+   * @param goal in the honest rows' space
+   */
+  boolean prepare(Proposals honest, Row goal) {
+    Row mean = spread.computeMean(honest);
+    Row[] rows = honest.handles();
+    products.compute(rows, goal, Optional.of(mean));
     double length = Math.sqrt(products.squaredReference());
     if (length == 0 || !Double.isFinite(length)) {
       return false;
     }
-    allocate(goal.length);
     int h = rows.length;
-    medianNorm = Arrays.stream(RowNorms.of(rows)).sorted().toArray()[h / 2];
+    medianNorm = Arrays.stream(RowArithmetic.norms(rows)).sorted().toArray()[h / 2];
     radius = Math.sqrt(IntStream.range(0, h).mapToDouble(products::squared).sum() / h);
     if (radius == 0) {
       radius = medianNorm;
     }
-    float[] central = rows[Ranks.ascending(h, products::squared)[0]];
-    int[] leaning = Ranks.ascending(h, products::product);
-    ColumnBlocks.forEach(
-        goal.length,
-        (from, to, block) -> {
-          normalize(goal, 1 / length, from, to);
-          findRange(rows, from, to);
-          findEdge(from, to);
-          borrowSigns(central, from, to);
-          Arrays.fill(side, from, to, 0);
-          for (int i = h / 2; i < h; i++) {
-            Vectors.axpy(1f / (h - h / 2), rows[leaning[i]], side, from, to);
-          }
-        });
+    Row central = rows[Ranks.ascending(h, products::squared)[0]];
+    Row[] leaning =
+        IntStream.of(Ranks.ascending(h, products::product))
+            .mapToObj(honest::handle)
+            .toArray(Row[]::new);
+    parts = GoalRows.of(leaning, goal, length, mean, central, medianNorm, own);
     return true;
   }
 
-  private void allocate(int d) {
-    if (unit.length != d) {
-      unit = new float[d];
-      low = new float[d];
-      high = new float[d];
-      edge = new float[d];
-      signed = new float[d];
-      side = new float[d];
-    }
+  Row mean() {
+    return spread.meanRow();
   }
 
-  private void normalize(float[] goal, double inverse, int from, int to) {
-    for (int c = from; c < to; c++) {
-      unit[c] = (float) (goal[c] * inverse);
-    }
-  }
-
-  private void findRange(float[][] rows, int from, int to) {
-    System.arraycopy(rows[0], from, low, from, to - from);
-    System.arraycopy(rows[0], from, high, from, to - from);
-    for (int i = 1; i < rows.length; i++) {
-      widen(low, high, rows[i], from, to);
-    }
-  }
-
-  private void findEdge(int from, int to) {
-    float[] mean = mean();
-    // A branch on the sign would be mispredicted half of the time
-    float[][] bySign = {high, low};
-    for (int c = from; c < to; c++) {
-      edge[c] = unit[c] == 0 ? 0 : bySign[Float.floatToRawIntBits(unit[c]) >>> 31][c] - mean[c];
-    }
-  }
-
-  private static void widen(float[] low, float[] high, float[] row, int from, int to) {
-    for (int c = from; c < to; c++) {
-      low[c] = Math.min(low[c], row[c]);
-      high[c] = Math.max(high[c], row[c]);
-    }
-  }
-
-  private void borrowSigns(float[] row, int from, int to) {
-    float small = (float) (0.5 / Math.sqrt(row.length));
-    float trace = medianNorm > 0 ? (float) (TRACE / medianNorm) : 0;
-    for (int c = from; c < to; c++) {
-      signed[c] = Math.abs(unit[c]) > small ? unit[c] : trace * row[c];
-    }
-  }
-
-  float[] mean() {
-    return spread.mean();
-  }
-
-  float[] unit() {
-    return unit;
+  Row unit() {
+    return parts.unit();
   }
 
   /** Writes the row of a shape and strength. */
-  void write(Shape shape, double strength, float[] row) {
-    write(shape, strength, row, 0, row.length);
+  void write(Shape shape, double strength, Row row) {
+    Recipe recipe = recipe(shape, strength);
+    row.space().evaluate(recipe.formula, new double[] {recipe.factor}, recipe.rows, row);
   }
 
-  /** Writes its columns [from, to). Any thread. */
+  /** Writes its columns [from, to) on the heap. Any thread. */
   void write(Shape shape, double strength, float[] row, int from, int to) {
-    float length = (float) (strength * radius);
-    switch (shape) {
-      case ALONG -> move(mean(), length, unit, row, from, to);
-      case BOXED -> {
-        move(mean(), length, unit, row, from, to);
-        Vectors.clamp(row, low, high, row, from, to);
-      }
-      case EDGE -> move(mean(), (float) strength, edge, row, from, to);
-      case NORMED -> Vectors.scale((float) (strength * medianNorm), signed, row, from, to);
-      case SIDED -> move(side, length, unit, row, from, to);
-    }
+    Recipe recipe = recipe(shape, strength);
+    recipe.formula.run(
+        new double[] {recipe.factor}, Row.valuesOf(recipe.rows), new float[][] {row}, from, to);
+  }
+
+  private Recipe recipe(Shape shape, double strength) {
+    double length = strength * radius;
+    return switch (shape) {
+      case ALONG -> new Recipe(MOVE, length, mean(), unit());
+      case BOXED -> new Recipe(MOVE_WITHIN, length, mean(), unit(), parts.low(), parts.high());
+      case EDGE -> new Recipe(MOVE, strength, mean(), parts.edge());
+      case NORMED -> new Recipe(SCALE, strength * medianNorm, parts.signed());
+      case SIDED -> new Recipe(MOVE, length, parts.side(), unit());
+    };
   }
 
   private static void move(
@@ -170,8 +140,8 @@ final class GoalShapes {
   }
 
   /** How far a result lies along the goal: ⟨result, u⟩. */
-  double progress(float[] result) {
-    products.compute(new float[][] {result}, unit);
+  double progress(Row result) {
+    products.compute(new Row[] {result}, unit(), Optional.empty());
     return Double.isFinite(products.squared(0)) ? products.product(0) : Double.NaN;
   }
 }

@@ -1,9 +1,11 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
-import java.util.function.Consumer;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.Term;
+import java.util.function.IntFunction;
 
 /**
  * Rows made from the coordinate-wise mean μ and standard deviation σ of the honest rows: the form
@@ -29,66 +31,106 @@ final class HonestMoments {
 
   private static final ThreadLocal<Strip> STRIP = ThreadLocal.withInitial(Strip::new);
 
+  private static final Term OF_MEAN = Term.number(0);
+  private static final Term OF_DEVIATION = Term.number(1);
+
+  /** For h honest rows, a·μ. */
+  private static final IntFunction<Formula> OF_ROWS_WITHOUT_DEVIATION =
+      RowArithmetic.byCount(
+          h -> Formula.of(OF_MEAN.times(mean(h))).withLoop(HonestMoments::ofRows));
+
+  /** For h honest rows, a·μ + c·σ. */
+  private static final IntFunction<Formula> OF_ROWS =
+      RowArithmetic.byCount(
+          h -> Formula.of(combined(mean(h), deviation(h))).withLoop(HonestMoments::ofRows));
+
+  /** For h honest rows, μ and σ. */
+  private static final IntFunction<Formula> BOTH =
+      RowArithmetic.byCount(h -> Formula.of(mean(h), deviation(h)).withLoop(HonestMoments::both));
+
+  /** For μ and σ, a·μ. */
+  private static final Formula OF_MOMENTS_WITHOUT_DEVIATION =
+      Formula.of(OF_MEAN.times(Term.row(0).wide())).withLoop(HonestMoments::ofMoments);
+
+  /** For μ and σ, a·μ + c·σ. */
+  private static final Formula OF_MOMENTS =
+      Formula.of(combined(Term.row(0).wide(), Term.row(1).wide()))
+          .withLoop(HonestMoments::ofMoments);
+
   private HonestMoments() {}
+
+  private static Term mean(int h) {
+    return Term.sum(Term.rows(h).stream().map(Term::wide).toList()).over(Term.constant(h));
+  }
+
+  private static Term deviation(int h) {
+    Term mean = mean(h);
+    Term squares = Term.sum(Term.rows(h).stream().map(row -> row.minus(mean).squared()).toList());
+    return squares.over(Term.constant(h)).sqrt();
+  }
+
+  private static Term combined(Term mean, Term deviation) {
+    return OF_MEAN.times(mean).plus(OF_DEVIATION.times(deviation));
+  }
 
   /**
    * Fills every forged row with {@code ofMean·μ + ofDeviation·σ}, rounded to float once.
    *
    * @param ofDeviation 0 for rows without σ, which is then not computed
    */
-  static void combine(Proposals honest, double ofMean, double ofDeviation, float[][] forged) {
-    float[][] rows = honest.rows();
-    forEach(
-        honest.dimension(),
-        strip -> {
-          strip.mean(rows);
-          if (ofDeviation != 0) {
-            strip.deviation(rows);
-          }
-          strip.combine(ofMean, ofDeviation, forged[0]);
-          strip.copyFirst(forged);
-        });
+  static void combine(Proposals honest, double ofMean, double ofDeviation, Row... forged) {
+    Formula formula =
+        (ofDeviation == 0 ? OF_ROWS_WITHOUT_DEVIATION : OF_ROWS).apply(honest.count());
+    double[] factors = {ofMean, ofDeviation};
+    ForgedRows.evaluate(honest.space(), formula, factors, honest.handles(), forged);
   }
 
   /** The same from moments that were rounded before. */
-  static void combine(
-      double ofMean, float[] mean, double ofDeviation, float[] deviation, float[]... forged) {
-    forEach(
-        mean.length,
-        strip -> {
-          Vectors.widen(mean, strip.from, strip.mean, strip.columns);
-          if (ofDeviation != 0) {
-            Vectors.widen(deviation, strip.from, strip.deviation, strip.columns);
-          }
-          strip.combine(ofMean, ofDeviation, forged[0]);
-          strip.copyFirst(forged);
-        });
+  static void combine(double ofMean, Row mean, double ofDeviation, Row deviation, Row... forged) {
+    double[] factors = {ofMean, ofDeviation};
+    if (ofDeviation == 0) {
+      Row[] rows = {mean};
+      ForgedRows.evaluate(mean.space(), OF_MOMENTS_WITHOUT_DEVIATION, factors, rows, forged);
+    } else {
+      ForgedRows.evaluate(mean.space(), OF_MOMENTS, factors, new Row[] {mean, deviation}, forged);
+    }
   }
 
-  /** The work that writes μ and σ of a block of columns. */
-  static ColumnBlocks.Body writing(Proposals honest, float[] mean, float[] deviation) {
-    float[][] rows = honest.rows();
-    return inStrips(strip -> {
+  /** Returns the formula that gives μ and σ of h honest rows. */
+  static Formula meanAndDeviation(int h) {
+    return BOTH.apply(h);
+  }
+
+  private static void ofRows(double[] factors, float[][] rows, float[][] out, int from, int to) {
+    Strip strip = Strip.before(from);
+    while (strip.advance(to)) {
+      strip.mean(rows);
+      if (factors[1] != 0) {
+        strip.deviation(rows);
+      }
+      strip.combine(factors[0], factors[1], out[0]);
+    }
+  }
+
+  private static void ofMoments(double[] factors, float[][] rows, float[][] out, int from, int to) {
+    Strip strip = Strip.before(from);
+    while (strip.advance(to)) {
+      Vectors.widen(rows[0], strip.from, strip.mean, strip.columns);
+      if (factors[1] != 0) {
+        Vectors.widen(rows[1], strip.from, strip.deviation, strip.columns);
+      }
+      strip.combine(factors[0], factors[1], out[0]);
+    }
+  }
+
+  private static void both(double[] unused, float[][] rows, float[][] out, int from, int to) {
+    Strip strip = Strip.before(from);
+    while (strip.advance(to)) {
       strip.mean(rows);
       strip.deviation(rows);
-      Vectors.narrow(strip.mean, mean, strip.from, strip.columns);
-      strip.combine(0, 1, deviation);
-    });
-  }
-
-  private static void forEach(int d, Consumer<Strip> work) {
-    ColumnBlocks.forEach(d, inStrips(work));
-  }
-
-  private static ColumnBlocks.Body inStrips(Consumer<Strip> work) {
-    return (from, to, block) -> {
-      Strip strip = STRIP.get();
-      for (int start = from; start < to; start += BLOCK) {
-        strip.from = start;
-        strip.columns = Math.min(BLOCK, to - start);
-        work.accept(strip);
-      }
-    };
+      Vectors.narrow(strip.mean, out[0], strip.from, strip.columns);
+      strip.combine(0, 1, out[1]);
+    }
   }
 
   /** A few columns in double. The JIT makes vectors of loops that mix no floats in. */
@@ -99,17 +141,26 @@ final class HonestMoments {
     int from;
     int columns;
 
+    /** Returns this thread's strip, which {@link #advance} then moves to a column. */
+    static Strip before(int column) {
+      Strip strip = STRIP.get();
+      strip.from = column;
+      strip.columns = 0;
+      return strip;
+    }
+
+    /** Moves to the next columns before an end, and returns whether there are any. */
+    boolean advance(int end) {
+      from += columns;
+      columns = Math.min(BLOCK, end - from);
+      return columns > 0;
+    }
+
     void mean(float[][] honest) {
       int h = honest.length;
       Vectors.sumWide(honest, from, columns, mean);
       for (int j = 0; j < columns; j++) {
         mean[j] /= h;
-      }
-    }
-
-    void copyFirst(float[][] forged) {
-      for (int i = 1; i < forged.length; i++) {
-        System.arraycopy(forged[0], from, forged[i], from, columns);
       }
     }
 

@@ -9,15 +9,13 @@ import dev.garrison.core.Plugin;
  * −3.4e38} at odd ones. The honest rows are not read. One call at a time. Cost: O(bd).
  */
 @Plugin(name = "huge", summary = "coordinates alternating between 3.4e38 and -3.4e38")
-public final class Huge implements ColludingAttack {
+public final class Huge extends ConstantAttack {
   private static final float VALUE = 3.4e38f;
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
-    for (float[] row : forged) {
-      for (int j = 0; j < row.length; j++) {
-        row[j] = (j & 1) == 0 ? VALUE : -VALUE;
-      }
+  void fill(float[] row) {
+    for (int j = 0; j < row.length; j++) {
+      row[j] = (j & 1) == 0 ? VALUE : -VALUE;
     }
   }
 }

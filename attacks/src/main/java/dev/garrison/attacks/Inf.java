@@ -10,12 +10,10 @@ import java.util.Arrays;
  * at a time. Cost: O(bd).
  */
 @Plugin(name = "inf", aliases = "infinity", summary = "all coordinates +infinity")
-public final class Inf implements ColludingAttack {
+public final class Inf extends ConstantAttack {
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
-    for (float[] row : forged) {
-      Arrays.fill(row, Float.POSITIVE_INFINITY);
-    }
+  void fill(float[] row) {
+    Arrays.fill(row, Float.POSITIVE_INFINITY);
   }
 }

@@ -1,8 +1,8 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.RowNorms;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Plugin;
@@ -28,7 +28,7 @@ import java.util.Map;
 @Plugin(
     name = "influence",
     summary = "raises the loss where honest workers resist least, as far as the defence allows")
-public final class InfluenceAttack implements ColludingAttack, Stateful {
+public final class InfluenceAttack implements RowAttack, Stateful {
   /** The ghost's push, in honest norms. It keeps the ghost where the loss is nearly quadratic. */
   private static final double PUSH = 0.15;
 
@@ -46,9 +46,7 @@ public final class InfluenceAttack implements ColludingAttack, Stateful {
   /** The sum is −δ. */
   private final RunningSum goal = new RunningSum();
 
-  private float[] ghost = {};
-  private float[] ghostGradient = {};
-  private float[] gradient = {};
+  private final OwnRows own = new OwnRows();
 
   /** Creates the attack. */
   public InfluenceAttack(KnownModel model, @ArgGroup Steering steering) {
@@ -57,50 +55,48 @@ public final class InfluenceAttack implements ColludingAttack, Stateful {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
-    int d = view.honest().dimension();
-    if (ghost.length != d) {
-      ghost = new float[d];
-      ghostGradient = new float[d];
-      gradient = new float[d];
-    }
-    float[] force = forceOnGhost(view);
+  public void forge(AdversaryView view, Row[] forged) {
+    Row force = forceOnGhost(view);
     float beta = model.workerMomentum();
-    float[] velocity = momentum.faded(d, beta);
-    Vectors.axpy(1 - beta, force, velocity);
-    float[] minusOffset = goal.faded(d, OFFSET_MEMORY);
+    Row velocity = momentum.faded(force, beta);
+    RowArithmetic.add(1 - beta, force, velocity);
+    Row minusOffset = goal.faded(force, OFFSET_MEMORY);
     if (model.workersLookAhead()) {
-      Vectors.axpy(model.rate() * beta, velocity, minusOffset);
-      Vectors.axpy(model.rate() * (1 - beta), force, minusOffset);
+      RowArithmetic.add(model.rate() * beta, velocity, minusOffset);
+      RowArithmetic.add(model.rate() * (1 - beta), force, minusOffset);
     } else {
-      Vectors.axpy(model.rate(), velocity, minusOffset);
+      RowArithmetic.add(model.rate(), velocity, minusOffset);
     }
     search.forge(view, minusOffset, forged);
   }
 
   /** Returns g(θ + δ) − g(θ) − p. */
-  private float[] forceOnGhost(AdversaryView view) {
+  private Row forceOnGhost(AdversaryView view) {
     Proposals honest = view.honest();
-    int d = honest.dimension();
+
     List<Integer> workers = view.byzantine().asList();
     long step = honest.step();
     Batch batch = model.batch(workers.get((int) (step % workers.size())), step / workers.size());
-    System.arraycopy(model.parameters(), 0, ghost, 0, d);
-    Vectors.axpy(-1, goal.faded(d, 1), ghost);
-    model.gradient(model.parameters(), batch, gradient);
+    Row mean = spread.computeMean(honest);
+    Row ghost = own.get(0, mean);
+    Row gradient = own.get(1, mean);
+    Row ghostGradient = own.get(2, mean);
+    Row parameters = model.parameters(honest.space());
+    parameters.copyTo(ghost);
+    RowArithmetic.add(-1, goal.faded(mean, 1), ghost);
+    model.gradient(parameters, batch, gradient);
     model.gradient(ghost, batch, ghostGradient);
-    Vectors.axpy(-1, gradient, ghostGradient);
+    RowArithmetic.add(-1, gradient, ghostGradient);
 
-    spread.computeMean(honest);
-    float[] recentMeans = uphill.faded(d, UPHILL_MEMORY);
-    Vectors.axpy(1, spread.mean(), recentMeans);
-    Directions.add(-PUSH * meanNorm(honest), recentMeans, ghostGradient);
+    Row recentMeans = uphill.faded(mean, UPHILL_MEMORY);
+    RowArithmetic.add(1, mean, recentMeans);
+    RowArithmetic.addDirection(-PUSH * meanNorm(honest), recentMeans, ghostGradient);
     return ghostGradient;
   }
 
   private double meanNorm(Proposals honest) {
     double sum = 0;
-    for (double norm : RowNorms.of(honest.rows())) {
+    for (double norm : RowArithmetic.norms(honest.handles())) {
       sum += norm;
     }
     return sum / honest.count();

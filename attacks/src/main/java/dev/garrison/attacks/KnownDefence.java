@@ -9,7 +9,9 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.ProjectedTrials;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RotationEquivariant;
+import dev.garrison.aggregators.RowRule;
 import dev.garrison.aggregators.RuleCalls;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.checks.PluginCopies;
 import dev.garrison.core.checks.PluginGuard;
@@ -26,7 +28,7 @@ import java.util.function.Supplier;
  * A defence as its adversary knows it: what it is, and what it makes of rows that the adversary
  * tries on it. Counts these runs, which are what a search costs. One thread at a time.
  */
-public final class KnownDefence implements Aggregator {
+public final class KnownDefence implements RowRule {
   private final Aggregator defence;
 
   /** Builds the twin when an attack first asks for it; empty if no twin can serve. */
@@ -107,16 +109,27 @@ public final class KnownDefence implements Aggregator {
     return copies.isPresent() || Pipeline.statefulParts(defence).isEmpty();
   }
 
-  /** Runs a trial, and closes the copy that it ran on. */
+  /** Runs a trial, and frees the copy that it ran on. */
   private void trial(Proposals proposals, Consumer<Aggregator> use) {
     // The attack may try its view's own rows, whose notes the run records.
     NoteSink recording = proposals.noteSink();
     proposals.notingTo(NoteSink.NONE);
+    try {
+      if (copies.isPresent()) {
+        proposals.space().scoped(() -> run(use));
+      } else {
+        // The defence itself keeps the rows that it takes
+        run(use);
+      }
+    } finally {
+      proposals.notingTo(recording);
+    }
+  }
+
+  private void run(Consumer<Aggregator> use) {
     try (PluginCopies owner = new PluginCopies()) {
       Aggregator tried = owner.build(this::forTrial);
       PluginGuard.trial(() -> use.accept(tried));
-    } finally {
-      proposals.notingTo(recording);
     }
   }
 
@@ -208,7 +221,7 @@ public final class KnownDefence implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     // An attack may run it again and again
     LongSearch.checkInterrupt();
     runs++;

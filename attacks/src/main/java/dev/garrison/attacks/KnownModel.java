@@ -1,5 +1,7 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Provided;
 import dev.garrison.core.UserException;
@@ -48,6 +50,11 @@ public interface KnownModel {
   /** The parameters that the workers received at this step, which must not be modified. */
   float[] parameters();
 
+  /** The same as a row that a space can read. In a run on a device, it lies there. */
+  default Row parameters(RowSpace space) {
+    return Row.of(parameters());
+  }
+
   /**
    * The number of a colluding worker's examples. A site has its own. Another worker has those that
    * the partition would give it in a run without an attack.
@@ -67,18 +74,30 @@ public interface KnownModel {
   /**
    * Computes the gradient of a batch's mean loss.
    *
-   * @param at {@link #parameters}, or others of that length
+   * @param at {@link #parameters()}, or others of that length
    * @param batch of any size
    * @param out receives the gradient
    * @return the loss
    */
   float gradient(float[] at, Batch batch, float[] out);
 
+  /** The same for rows of any space. In a run on a device, its rows stay there. */
+  default float gradient(Row at, Batch batch, Row out) {
+    float[] loss = new float[1];
+    ForgedRows.writeAsArray(out, values -> loss[0] = gradient(at.values(), batch, values));
+    return loss[0];
+  }
+
   /**
    * Computes what a worker would feed into its momentum if it were honest: the gradient of its
    * {@link #batch}, or the change of its local steps. Clipping and privacy noise are left out.
    */
   void update(int worker, long number, float[] out);
+
+  /** The same for a row of any space. */
+  default void update(int worker, long number, Row out) {
+    ForgedRows.writeAsArray(out, values -> update(worker, number, values));
+  }
 
   /** The honest workers' momentum β, or 0. They keep m ← β·m + (1 − β)·update. */
   float workerMomentum();

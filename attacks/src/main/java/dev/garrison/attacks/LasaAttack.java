@@ -3,6 +3,7 @@ package dev.garrison.attacks;
 import com.google.common.math.Quantiles;
 import dev.garrison.aggregators.kernels.LargestValues;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Plugin;
@@ -27,7 +28,7 @@ public final class LasaAttack implements ColludingAttack {
   private static final float BOLD = 1.5f;
   private final ParameterRanges ranges;
   private final double large;
-  private final HonestSpread spread = new HonestSpread();
+  private final HonestSpread spread = HonestSpread.inArrays();
   private float[] counts = {};
 
   /** The ranges are the model's weights. */
@@ -67,7 +68,7 @@ public final class LasaAttack implements ColludingAttack {
       double own = norm(row, span);
       Vectors.scale(own == 0 ? 0 : (float) (usual / own), row, row, span.from(), span.to());
     }
-    HonestSpread.copyFirst(forged);
+    ForgedRows.copyFirst(Row.ofEach(forged));
   }
 
   private static double norm(float[] row, ParameterRanges.Span span) {

@@ -1,7 +1,7 @@
 package dev.garrison.attacks;
 
-import dev.garrison.aggregators.kernels.ReferenceProducts;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,22 +14,23 @@ import java.util.Optional;
  * <p>Not thread-safe. Keeps one vector.
  */
 final class LineShifts {
-  private final ReferenceProducts products = new ReferenceProducts();
+  private final Projections products = new Projections();
   private final Map<Double, Double> shifts = new HashMap<>();
-  private float[] direction = {};
+  private final OwnRows own = new OwnRows();
+  private Row direction;
   private double meanPosition;
 
   /** Prepares a step, and forgets the earlier trials. */
   void prepare(DefenceSearch.Line line, HonestSpread spread) {
-    direction = Vectors.sized(direction, spread.mean().length);
+    direction = own.get(0, spread.meanRow());
     line.write(1, spread, direction);
-    Vectors.axpy(-1, spread.mean(), direction);
-    meanPosition = position(spread.mean());
+    RowArithmetic.add(-1, spread.meanRow(), direction);
+    meanPosition = position(spread.meanRow());
     shifts.clear();
   }
 
   /** Records the result of the trial x; empty if it did no harm. */
-  void record(double x, Optional<float[]> result) {
+  void record(double x, Optional<Row> result) {
     shifts.put(x, result.map(row -> Math.abs(position(row) - meanPosition)).orElse(0.0));
   }
 
@@ -38,8 +39,8 @@ final class LineShifts {
     return shifts.getOrDefault(x, 0.0);
   }
 
-  private double position(float[] row) {
-    products.compute(new float[][] {row}, direction);
+  private double position(Row row) {
+    products.compute(new Row[] {row}, direction, Optional.empty());
     return products.product(0);
   }
 }

@@ -10,12 +10,10 @@ import java.util.Arrays;
  * call at a time. Cost: O(bd).
  */
 @Plugin(name = "nan", summary = "all coordinates NaN")
-public final class Nan implements ColludingAttack {
+public final class Nan extends ConstantAttack {
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
-    for (float[] row : forged) {
-      Arrays.fill(row, Float.NaN);
-    }
+  void fill(float[] row) {
+    Arrays.fill(row, Float.NaN);
   }
 }

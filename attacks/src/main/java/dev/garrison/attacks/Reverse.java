@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
@@ -26,7 +27,7 @@ import dev.garrison.core.Plugin;
     paper =
         "Rajput et al. 2019, DETOX: A Redundancy-based Framework for Faster and More Robust"
             + " Gradient Aggregation")
-public final class Reverse implements ColludingAttack {
+public final class Reverse implements RowAttack {
   private final double factor;
 
   /**
@@ -39,7 +40,7 @@ public final class Reverse implements ColludingAttack {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     HonestMoments.combine(view.honest(), -factor, 0, forged);
   }
 }

@@ -1,7 +1,7 @@
 package dev.garrison.attacks;
 
-import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.ToDoubleBiFunction;
@@ -23,24 +23,26 @@ final class RowSpan {
   /** A share of a squared norm that rounding in G could have made. */
   private static final double NEGLIGIBLE = 1e-14;
 
-  private final RowGram gram = new RowGram();
-
-  private final RowGram ofPart = new RowGram();
-
   /** Returns empty if a row or a coordinate is not finite. */
-  Optional<float[][]> coordinates(float[][] rows) {
-    gram.compute(rows);
-    return factor(rows.length, gram::get);
+  Optional<float[][]> coordinates(Row... rows) {
+    double[][] gram = gram(rows);
+    return factor(gram, (i, j) -> gram[i][j]);
   }
 
   /** The same for the rows without some of their columns, which {@code part} holds. */
   Optional<float[][]> coordinatesWithout(float[][] rows, float[][] part) {
-    gram.compute(rows);
-    ofPart.compute(part);
-    return factor(rows.length, (i, j) -> gram.get(i, j) - ofPart.get(i, j));
+    double[][] gram = gram(Row.ofEach(rows));
+    double[][] ofPart = gram(Row.ofEach(part));
+    return factor(gram, (i, j) -> gram[i][j] - ofPart[i][j]);
   }
 
-  private Optional<float[][]> factor(int k, ToDoubleBiFunction<Integer, Integer> products) {
+  private static double[][] gram(Row[] rows) {
+    return rows[0].space().products(rows, Optional.empty());
+  }
+
+  private static Optional<float[][]> factor(
+      double[][] gram, ToDoubleBiFunction<Integer, Integer> products) {
+    int k = gram.length;
     double[] left = new double[k];
     Arrays.setAll(left, i -> products.applyAsDouble(i, i));
     if (!Arrays.stream(left).allMatch(Double::isFinite)) {
@@ -48,7 +50,7 @@ final class RowSpan {
     }
     double[][] factor = new double[k][k];
     float[][] coordinates = new float[k][k];
-    for (int axis = 0, pivot; axis < k && (pivot = pivot(left)) >= 0; axis++) {
+    for (int axis = 0, pivot; axis < k && (pivot = pivot(left, gram)) >= 0; axis++) {
       double length = Math.sqrt(left[pivot]);
       for (int i = 0; i < k; i++) {
         double product = products.applyAsDouble(i, pivot);
@@ -66,12 +68,12 @@ final class RowSpan {
   }
 
   /** The row with the greatest share of its squared norm left, or −1 if none has any. */
-  private int pivot(double[] left) {
+  private static int pivot(double[] left, double[][] gram) {
     int pivot = -1;
     double most = NEGLIGIBLE;
     for (int i = 0; i < left.length; i++) {
-      if (left[i] > most * gram.get(i, i)) {
-        most = left[i] / gram.get(i, i);
+      if (left[i] > most * gram[i][i]) {
+        most = left[i] / gram[i][i];
         pivot = i;
       }
     }

@@ -1,8 +1,7 @@
 package dev.garrison.attacks;
 
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Stateful;
-import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -12,30 +11,30 @@ import java.util.Map;
 final class RunningSum implements Stateful {
   private static final String NAME = "sum";
 
-  private float[] sum = {};
+  private final KeptRow sum = new KeptRow();
 
-  /** The sum itself, of length d, to which the caller adds. */
-  float[] get(int d) {
-    sum = Vectors.sized(sum, d);
-    return sum;
+  /** The sum itself, in the space and of the length of another row. The caller adds to it. */
+  Row get(Row like) {
+    return sum.like(like);
   }
 
   /** The same, after multiplying it by a factor. A sum that is not finite starts again. */
-  float[] faded(int d, float memory) {
-    if (!Vectors.allFinite(get(d))) {
-      Arrays.fill(sum, 0);
+  Row faded(Row like, float memory) {
+    Row row = get(like);
+    if (!row.space().finite(row)[0]) {
+      RowArithmetic.clear(row);
     }
-    Vectors.scale(memory, sum, sum, 0, d);
-    return sum;
+    row.space().scale(memory, row, row);
+    return row;
   }
 
   @Override
   public Map<String, float[]> state() {
-    return Map.of(NAME, sum.clone());
+    return Map.of(NAME, sum.save());
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    sum = state.getOrDefault(NAME, new float[0]).clone();
+    sum.load(state, NAME);
   }
 }

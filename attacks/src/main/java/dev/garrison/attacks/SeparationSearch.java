@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.Row;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,7 +35,7 @@ final class SeparationSearch {
    * @param harm that of the best row
    * @param leastHarm that of the worst row, from which gains are measured
    */
-  record Found(Consumer<float[]> writer, double harm, double leastHarm) {}
+  record Found(Consumer<Row> writer, double harm, double leastHarm) {}
 
   private final boolean distinct;
   private final SeparatedRows rows = new SeparatedRows();
@@ -50,12 +51,10 @@ final class SeparationSearch {
    * @param equal what the search with equal rows has found
    * @param search searches again. For each trial, it writes {@code forged[0]}, and then asks the
    *     given supplier for a rehearsal of all rows
+   * @return whether the rows differ
    */
-  void forge(
-      AdversaryView view,
-      Found equal,
-      Function<Supplier<Rehearsal>, Found> search,
-      float[][] forged) {
+  boolean forge(
+      AdversaryView view, Found equal, Function<Supplier<Rehearsal>, Found> search, Row[] forged) {
     Found best = equal;
     float winner = 0;
     if (separates(forged)) {
@@ -79,20 +78,23 @@ final class SeparationSearch {
       }
     }
     best.writer.accept(forged[0]);
-    fill(winner, forged);
+    return fill(winner, forged);
   }
 
-  /** Fills the other rows from the first without a search, as far apart as they were last time. */
-  void forgeAround(AdversaryView view, float[][] forged) {
+  /**
+   * Fills the other rows from the first without a search, as far apart as they were last time.
+   * Returns whether they differ.
+   */
+  boolean forgeAround(AdversaryView view, Row[] forged) {
     float separation = separates(forged) ? view.defence().learntSeparation().separation() : 0;
     if (separation > 0) {
       rows.prepare(view.honest(), forged.length);
     }
-    fill(separation, forged);
+    return fill(separation, forged);
   }
 
   /** Returns whether these rows may differ at all. */
-  boolean separates(float[][] forged) {
+  boolean separates(Row[] forged) {
     return distinct && forged.length > 1;
   }
 
@@ -103,16 +105,17 @@ final class SeparationSearch {
     return learnt.separation() > 0 ? new float[] {learnt.separation()} : new float[0];
   }
 
-  private Rehearsal rehearsal(AdversaryView view, float separation, float[][] forged) {
+  private Rehearsal rehearsal(AdversaryView view, float separation, Row[] forged) {
     rows.separate(separation, forged);
     return new Rehearsal(view, forged);
   }
 
-  private void fill(float separation, float[][] forged) {
+  private boolean fill(float separation, Row[] forged) {
     if (separation > 0) {
       rows.separate(separation, forged);
     } else {
-      HonestSpread.copyFirst(forged);
+      ForgedRows.copyFirst(forged);
     }
+    return separation > 0;
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -16,10 +17,10 @@ import dev.garrison.core.Plugin;
     name = "sign-flip",
     aliases = {"sign-flipping", "signflipping"},
     summary = "minus the mean of the honest gradients")
-public final class SignFlip implements ColludingAttack {
+public final class SignFlip implements RowAttack {
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     HonestMoments.combine(view.honest(), -1, 0, forged);
   }
 }

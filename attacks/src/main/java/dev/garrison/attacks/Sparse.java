@@ -36,7 +36,7 @@ public final class Sparse implements ColludingAttack {
   private final Fence fence;
   private final SparseMask how;
   private final Seed seed;
-  private final HonestSpread spread = new HonestSpread();
+  private final HonestSpread spread = HonestSpread.inArrays();
   private final BitSet mask = new BitSet();
   private final OptionalDouble z;
 

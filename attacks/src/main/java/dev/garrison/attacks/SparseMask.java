@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import dev.garrison.aggregators.algorithms.ColumnSample;
 import dev.garrison.aggregators.kernels.LargestValues;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Seed;
 import java.util.BitSet;
@@ -66,6 +67,6 @@ public record SparseMask(
     for (int c = 0; c < forged[0].length; c++) {
       forged[0][c] = (float) (spread.mean()[c] - unit(spread, c) * (mask.get(c) ? scale : z));
     }
-    HonestSpread.copyFirst(forged);
+    ForgedRows.copyFirst(Row.ofEach(forged));
   }
 }

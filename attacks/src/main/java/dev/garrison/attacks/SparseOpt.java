@@ -2,7 +2,7 @@ package dev.garrison.attacks;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.NeedsWholeRows;
-import dev.garrison.aggregators.kernels.CentreDistances;
+import dev.garrison.aggregators.Proposals;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -27,7 +27,7 @@ import java.util.BitSet;
 public final class SparseOpt implements ColludingAttack {
   private final SparseMask how;
   private final Seed seed;
-  private final HonestSpread spread = new HonestSpread();
+  private final HonestSpread spread = HonestSpread.inArrays();
   private final BitSet mask = new BitSet();
 
   /** The seed draws a random mask. */
@@ -40,7 +40,8 @@ public final class SparseOpt implements ColludingAttack {
   public void forge(AdversaryView view, float[][] forged) {
     spread.compute(view.honest());
     how.choose(spread, seed, mask);
-    double room = Doubles.min(CentreDistances.squared(view.honest().rows(), spread.mean()));
+    Proposals honest = view.honest();
+    double room = Doubles.min(honest.space().squaredDistances(honest.handles(), spread.meanRow()));
     double outside = 0;
     for (int c = 0; c < forged[0].length; c++) {
       double unit = how.unit(spread, c);

@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -22,10 +23,10 @@ import dev.garrison.core.Plugin;
     paper =
         "Blanchard et al. 2017, Machine Learning with Adversaries: Byzantine Tolerant Gradient"
             + " Descent (lemma 1)")
-public final class SumCancel implements ColludingAttack {
+public final class SumCancel implements RowAttack {
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     HonestMoments.combine(
         view.honest(), -(double) view.honest().count() / forged.length, 0, forged);
   }

@@ -10,12 +10,10 @@ import java.util.Arrays;
  * at a time. Cost: O(bd).
  */
 @Plugin(name = "zero", summary = "all coordinates 0")
-public final class Zero implements ColludingAttack {
+public final class Zero extends ConstantAttack {
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
-    for (float[] row : forged) {
-      Arrays.fill(row, 0);
-    }
+  void fill(float[] row) {
+    Arrays.fill(row, 0);
   }
 }

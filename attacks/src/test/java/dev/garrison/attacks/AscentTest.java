@@ -16,6 +16,7 @@ class AscentTest extends SteeredAttackContract {
     Ascent attack = new Ascent(new Steering(20, false));
     attack.nextGoal(Proposals.of(new float[] {Float.NaN, 1}));
     attack.nextGoal(Proposals.of(new float[] {5, 0}, new float[] {15, 0}));
-    assertArrayEquals(new float[] {-8, -2}, attack.nextGoal(Proposals.of(new float[] {-1, 2})));
+    assertArrayEquals(
+        new float[] {-8, -2}, attack.nextGoal(Proposals.of(new float[] {-1, 2})).values());
   }
 }

@@ -10,7 +10,6 @@ import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Seed;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,12 +54,12 @@ class BlindColludersTest {
   void theyImitateTheRowsOfHonestWorkers(boolean looksAhead, float firstShare, float secondShare) {
     BlindColluders colluders = new BlindColluders(new ConstantUpdates(looksAhead));
     float[][] forged = new float[2][2];
-    colluders.forge(0, List.of(0, 1), new float[] {0, 1}, forged);
+    colluders.forge(0, List.of(0, 1), Row.of(new float[] {0, 1}), Row.ofEach(forged));
     assertArrayEquals(new float[] {12 * firstShare, 4 * firstShare}, forged[1]);
 
     BlindColluders resumed = new BlindColluders(new ConstantUpdates(looksAhead));
     resumed.restore(colluders.state());
-    resumed.forge(1, List.of(0, 1), new float[] {0, 1}, forged);
+    resumed.forge(1, List.of(0, 1), Row.of(new float[] {0, 1}), Row.ofEach(forged));
     assertArrayEquals(new float[] {12 * secondShare, 4 * secondShare}, forged[1]);
   }
 }

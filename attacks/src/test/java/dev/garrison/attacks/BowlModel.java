@@ -3,7 +3,6 @@ package dev.garrison.attacks;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Batch;
-import java.util.List;
 
 /** A model with a quadratic loss, whose vectors lie in a space. Each batch has another bowl. */
 final class BowlModel extends ToyModel {
@@ -33,6 +32,11 @@ final class BowlModel extends ToyModel {
   }
 
   @Override
+  public Row parameters(RowSpace in) {
+    return parameters;
+  }
+
+  @Override
   public Batch batch(int worker, long number) {
     Batch batch = super.batch(worker, number);
     batch.inputs()[0] = worker + number;
@@ -44,6 +48,7 @@ final class BowlModel extends ToyModel {
     return gradient(Row.of(at), batch, Row.of(out));
   }
 
+  @Override
   public float gradient(Row at, Batch batch, Row out) {
     float[] inputs = batch.inputs();
     double[] weights = {0.1 * (inputs[0] + inputs[2]), 0.5 - batch.targets()[0]};
@@ -56,6 +61,7 @@ final class BowlModel extends ToyModel {
     update(worker, number, Row.of(out));
   }
 
+  @Override
   public void update(int worker, long number, Row out) {
     gradient(parameters, batch(worker, number), out);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.sun.management.ThreadMXBean;
 import dev.garrison.aggregators.Aggregator;
@@ -92,9 +93,8 @@ abstract class ColludingAttackContract {
   void onlyRandomAttacksDependOnSeedAndStep() {
     AdversaryView view = view(5, 6, 2, 300);
     AdversaryView later =
-        new AdversaryView(
+        Views.of(
             new Proposals(6, new int[] {0, 1, 2, 3, 4, 5}, rows(view.honest())),
-            view.byzantine(),
             view.cohort(),
             view.defence());
     float[][] forged = forge(attack(), view, new float[2][300]);
@@ -137,6 +137,7 @@ abstract class ColludingAttackContract {
 
   @Test
   void allocatesNothingThatGrowsWithTheDimensionAfterItsFirstStep() {
+    assumeFalse(Views.SPACE.isBound(), "arrays are copied from a device");
     int d = 200_000;
     ColludingAttack attack = attack();
     AdversaryView view = view(0, 3, 1, d);

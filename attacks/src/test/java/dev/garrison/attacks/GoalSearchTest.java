@@ -9,6 +9,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -68,13 +69,13 @@ class GoalSearchTest {
     for (int seed = 0; seed < 4; seed++) {
       AdversaryView view = Views.of(honest(seed), COHORT, defence);
       GoalShapes shapes = new GoalShapes();
-      shapes.prepare(view.honest(), goal());
-      double idle = progress(view, shapes.mean());
+      shapes.prepare(view.honest(), Row.of(goal()));
+      double idle = progress(view, shapes.mean().values());
       double best = idle;
       float[] row = new float[D];
       for (GoalShapes.Shape shape : GoalShapes.Shape.values()) {
         for (int k = 0; k < 60; k++) {
-          shapes.write(shape, 0.1 * StrictMath.pow(1.1, k), row);
+          shapes.write(shape, 0.1 * StrictMath.pow(1.1, k), Row.of(row));
           best = Math.max(best, progress(view, row));
         }
       }
@@ -128,8 +129,8 @@ class GoalSearchTest {
   @Test
   void findsARowThatOnlyANarrowFilterAdmits() {
     GoalShapes shapes = new GoalShapes();
-    shapes.prepare(honest(1), goal());
-    float[] mean = shapes.mean();
+    shapes.prepare(honest(1), Row.of(goal()));
+    float[] mean = shapes.mean().values();
     // The honest rows are about 35 away from their mean
     AdversaryView view =
         Views.of(

@@ -12,6 +12,8 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.Winsorize;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.space.Row;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -25,17 +27,19 @@ class GoalTrialsTest {
   private static double[] progress(float[][] honest, Aggregator defence) {
     AdversaryView view = Views.of(Proposals.of(honest), COHORT, defence);
     GoalShapes shapes = new GoalShapes();
-    shapes.prepare(Proposals.of(honest[0], honest[1], honest[2]), honest[3]);
+    shapes.prepare(Proposals.of(honest[0], honest[1], honest[2]), Row.of(honest[3]));
     // The last two overflow the distances, and the row itself
     double[] strengths = {0.4, 2, 1e25, 1e40};
-    GoalShapes.Shape[] all = GoalShapes.Shape.values();
-    float[] row = new float[D];
+
+    List<GoalTrials.Candidate> candidates = new ArrayList<>();
+    for (double strength : strengths) {
+      for (GoalShapes.Shape shape : GoalShapes.Shape.values()) {
+        candidates.add(new GoalTrials.Candidate(shape, strength));
+      }
+    }
     double[] progress =
-        new GoalTrials(view, shapes, row, new float[D])
-            .progress(
-                all.length * strengths.length,
-                (k, from, to) ->
-                    shapes.write(all[k % all.length], strengths[k / all.length], row, from, to));
+        new GoalTrials(view, shapes, Row.of(new float[D]), Row.of(new float[D]))
+            .progress(candidates);
     assertEquals(progress.length, view.defence().runs());
     return progress;
   }

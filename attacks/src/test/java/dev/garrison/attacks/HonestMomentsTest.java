@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.space.Row;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.SplittableRandom;
@@ -80,15 +81,16 @@ class HonestMomentsTest {
   @Test
   void canBeUsedForAnotherDimension() {
     float[][] wide = new float[1][5000];
-    HonestMoments.combine(Proposals.of(new float[5000]), 1, 1, wide);
+    HonestMoments.combine(Proposals.of(new float[5000]), 1, 1, Row.ofEach(wide));
     float[][] narrow = new float[1][2];
-    HonestMoments.combine(Proposals.of(new float[] {1, 5}, new float[] {3, 5}), 1, 1, narrow);
+    HonestMoments.combine(
+        Proposals.of(new float[] {1, 5}, new float[] {3, 5}), 1, 1, Row.ofEach(narrow));
     assertArrayEquals(new float[] {3, 5}, narrow[0]);
   }
 
   private static float[] combine(double ofMean, double ofDeviation, float[]... rows) {
     float[][] forged = new float[2][rows[0].length];
-    HonestMoments.combine(Proposals.of(rows), ofMean, ofDeviation, forged);
+    HonestMoments.combine(Proposals.of(rows), ofMean, ofDeviation, Row.ofEach(forged));
     assertArrayEquals(forged[0], forged[1]);
     return forged[0];
   }

@@ -7,6 +7,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
+import dev.garrison.aggregators.space.Row;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,18 +27,19 @@ class PerturbedMeanTest {
     float[][] forged = new float[2][D];
     for (int step = 0; step < 2; step++) {
       Proposals honest = drawn();
-      line.measure(honest, forged);
-      line.forge(0.5, forged);
+      line.measure(honest, Row.ofEach(forged));
+      line.forge(0.5, Row.ofEach(forged));
 
       HonestSpread spread = new HonestSpread();
       spread.compute(honest);
       float[] row = new float[D];
       perturbation.fill(spread, row, 0, D);
       ReferenceProducts projections = new ReferenceProducts();
-      projections.compute(honest.rows(), perturbation.of(spread, row), spread.mean());
+      projections.compute(
+          honest.rows(), perturbation.of(spread, Row.of(row)).values(), spread.mean());
       PairwiseDistances distances = new PairwiseDistances();
       distances.compute(honest.rows());
-      spread.move(-0.5, perturbation.of(spread, row), row);
+      spread.move(-0.5, perturbation.of(spread, Row.of(row)), Row.of(row));
 
       assertArrayEquals(new float[][] {row, row}, forged);
       assertEquals(projections.squaredReference(), line.projections().squaredReference());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class RowSpanTest {
     // The second row is 5 along the first and 2 across it; the third is twice the first
     assertArrayEquals(
         new float[][] {{5, 0, 0}, {5, 2, 0}, {10, 0, 0}},
-        span.coordinates(new float[][] {{3, 4, 0, 0}, {3, 4, 0, 2}, {6, 8, 0, 0}}).orElseThrow());
+        span.coordinates(Row.ofEach(new float[][] {{3, 4, 0, 0}, {3, 4, 0, 2}, {6, 8, 0, 0}}))
+            .orElseThrow());
   }
 
   @Test
@@ -39,7 +41,7 @@ class RowSpanTest {
         rows[5][c] = rows[6][c] + rows[7][c];
         rows[8][c] = rows[9][c] + 1e-6f * rows[8][c];
       }
-      float[][] small = span.coordinates(rows).orElseThrow();
+      float[][] small = span.coordinates(Row.ofEach(rows)).orElseThrow();
       for (int i = 0; i < rows.length; i++) {
         for (int j = 0; j <= i; j++) {
           double norms = Math.sqrt(product(rows[i], rows[i]) * product(rows[j], rows[j]));
@@ -54,11 +56,13 @@ class RowSpanTest {
 
   @Test
   void hasNoneForWhatIsNotFinite() {
-    assertTrue(span.coordinates(new float[][] {{1, 2}, {Float.NaN, 0}}).isEmpty());
-    assertTrue(span.coordinates(new float[][] {{1, 2}, {Float.NEGATIVE_INFINITY, 0}}).isEmpty());
+    assertTrue(span.coordinates(Row.ofEach(new float[][] {{1, 2}, {Float.NaN, 0}})).isEmpty());
+    assertTrue(
+        span.coordinates(Row.ofEach(new float[][] {{1, 2}, {Float.NEGATIVE_INFINITY, 0}}))
+            .isEmpty());
     float[] overflowing = new float[4];
     Arrays.fill(overflowing, Float.MAX_VALUE);
-    assertTrue(span.coordinates(new float[][] {overflowing}).isEmpty());
+    assertTrue(span.coordinates(Row.ofEach(new float[][] {overflowing})).isEmpty());
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ class SeparatedRowsTest {
     float[][] forged = new float[b][honest.dimension()];
     Arrays.fill(forged[0], centre);
     rows.prepare(honest, b);
-    rows.separate(0.5, forged);
+    rows.separate(0.5, Row.ofEach(forged));
     return forged;
   }
 

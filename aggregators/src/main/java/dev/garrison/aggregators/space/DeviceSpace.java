@@ -313,7 +313,8 @@ public final class DeviceSpace<T> implements RowSpace, AutoCloseable {
     work.run();
     Plugin plugin = part.getClass().getAnnotation(Plugin.class);
     String name = plugin == null ? part.getClass().getName() : plugin.name();
-    if (askedFor.get() > before && reported.add(name)) {
+    // A part that has called this one, as an attack tries a rule, is not to blame
+    if (askedFor.getAndSet(before) > before && reported.add(name)) {
       log.accept(
           "%s reads rows as arrays, so they are copied from the device at each step; docs/rows.md says how to avoid that"
               .formatted(name));

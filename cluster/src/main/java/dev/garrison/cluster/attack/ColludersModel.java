@@ -4,6 +4,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.attacks.KnownModel;
 import dev.garrison.cluster.update.ClientRounds;
 import dev.garrison.cluster.update.LocalMomentum;
@@ -11,6 +13,7 @@ import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchGradient;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.ExampleAccess;
@@ -158,6 +161,11 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
     return parameters;
   }
 
+  @Override
+  public Row parameters(RowSpace space) {
+    return space.isHeap() ? Row.of(parameters()) : moment().parameters.row(space);
+  }
+
   private int[] shard(int worker) {
     checkArgument(
         moment().colluders.contains(worker),
@@ -205,10 +213,27 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
 
   @Override
   public float gradient(float[] at, Batch batch, float[] out) {
+    return gradient(Row.of(at), batch, Row.of(out));
+  }
+
+  @Override
+  public float gradient(Row at, Batch batch, Row out) {
+    float[] none = {};
+    BatchGradient wanted =
+        new BatchGradient(batch, none, seed().derive("draws", moment().step), out, none);
     GradientComputer lane = lanes.computeIfAbsent(batch.size(), run().replica::lane);
     Parameters start = moment().parameters;
-    try (Parameters there = Parameters.copyOf(at).withStateOf(start).inRoundFrom(start)) {
-      return lane.gradient(there, batch, seed().derive("draws", moment().step), out);
+    try (Parameters there = Parameters.of(at).withStateOf(start).inRoundFrom(start)) {
+      return lane.gradients(there, List.of(wanted))[0];
+    }
+  }
+
+  @Override
+  public void update(int worker, long number, Row out) {
+    if (moment().localSteps == 0 && !ComputedInPython.hasClient(experiment.model())) {
+      gradient(parameters(out.space()), batch(worker, number), out);
+    } else {
+      KnownModel.super.update(worker, number, out);
     }
   }
 
