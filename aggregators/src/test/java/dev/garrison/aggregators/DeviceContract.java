@@ -109,6 +109,11 @@ public abstract class DeviceContract {
             Aggregator.KIND, PluginSpec.parse(names.getLast()), HostBindings.of(N, seen)));
   }
 
+  /** Whether to try every scenario and every rule's suite, and not a sample. */
+  protected boolean isExhaustive() {
+    return Tier.isFull();
+  }
+
   /** Whether the device takes floats below the least normal one for zero. */
   protected boolean flushesSubnormals() {
     return false;
@@ -156,7 +161,7 @@ public abstract class DeviceContract {
   @MethodSource("defences")
   final void agreesWithTheHeapUnderHostileRows(String defence) {
     List<Scenario> all = HostileScenarios.all(N, F, D);
-    int stride = Tier.choose(23, 1);
+    int stride = isExhaustive() ? 1 : 23;
     float[][] honest = Rows.random(0, 2, D);
     for (int k = Math.floorMod(defence.hashCode(), stride); k < all.size(); k += stride) {
       Scenario scenario = all.get(k);
@@ -216,7 +221,7 @@ public abstract class DeviceContract {
   @Tag("gate")
   final void passesTheContractOfEachRule() {
     List<Class<?>> suites =
-        Tier.isFull()
+        isExhaustive()
             ? List.of(
                 AkselTest.class,
                 AnchoredTest.class,

@@ -135,10 +135,8 @@ interface WeightedContract {
     assertArrayEquals(before, rows);
     if (suite().dependsOnRowsAlone()) {
       Aggregator rule = build(new Cohort(n, F), weights);
-      rule.aggregate(Proposals.of(suite().withHostileRows(11, 9000)), new float[9000]);
-      float[] again = new float[5000];
-      rule.aggregate(Proposals.of(rows), again);
-      assertArrayEquals(first, again);
+      var _ = suite().aggregate(rule, suite().withHostileRows(11, 9000));
+      assertArrayEquals(first, suite().aggregate(rule, rows));
     }
   }
 

@@ -59,7 +59,7 @@ final class DeviceGradients implements OffsetGradients {
 
   @Override
   public float[] gradients(Parameters parameters, List<BatchGradient> wanted) {
-    wanted.forEach(one -> BatchTensors.check(one.batch(), functions.data, batchSize));
+    wanted.forEach(gradient -> BatchTensors.check(gradient.batch(), functions.data, batchSize));
     float[] losses = new float[wanted.size()];
     int done = 0;
     for (List<BatchGradient> group :

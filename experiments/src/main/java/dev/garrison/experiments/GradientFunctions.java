@@ -27,7 +27,7 @@ import org.tensorflow.types.TInt64;
 /**
  * A model's gradient as functions on a device, one for each {@link Kind}. Each takes the parameters
  * and a request, which is one vector with all else that a gradient depends on. It returns the loss
- * with the statistics behind it, and then the gradient. Any thread.
+ * with the statistics behind it, and then the gradient. Thread-safe.
  */
 final class GradientFunctions {
   /** A seed travels as four floats of this many bits, which they hold exactly. */

@@ -12,7 +12,7 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * The values of {@link Parameters}. They begin in a tensor of the host or in a device's row, and
- * are copied to another place when they are first needed there. Any thread.
+ * are copied to another place when they are first needed there. Thread-safe.
  */
 final class ParameterValues {
   private record OnHost(TFloat32 tensor, ByteDataBuffer bytes, Runnable release) {

@@ -17,6 +17,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.device.DeviceTensor;
 import dev.garrison.experiments.device.Spaces;
+import dev.garrison.testing.Tier;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.tensorflow.types.TFloat32;
 
 /** Gradients on TensorFlow's CPU device, against those of sessions. */
@@ -151,10 +151,9 @@ class DeviceGradientsTest {
         NONE);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void dependOnTheSeedButNotOnTheirNeighbours(boolean compiles) {
-    try (Replica replica = onDevice(model("torchnet"), IMAGES, compiles);
+  @Test
+  void dependOnTheSeedButNotOnTheirNeighbours() {
+    try (Replica replica = onDevice(model("torchnet"), IMAGES, Tier.isFull());
         GradientComputer lane = replica.lane(BATCH);
         Parameters start = Parameters.copyOf(replica.initialParameters(SEED))) {
       List<BatchGradient> all = requests(replica, IMAGES, 66, NONE);

@@ -16,7 +16,7 @@ import org.tensorflow.proto.RewriterConfig;
 
 /**
  * A function on a {@link TensorFlowDevice}, which lasts as long as that. If XLA is to compile it
- * and refuses, it runs on TensorFlow's own kernels from then on. Any thread.
+ * and refuses, it runs on TensorFlow's own kernels from then on. Thread-safe.
  */
 public final class DeviceFunction {
   private static final Logger LOG = LogManager.getLogger(DeviceFunction.class);

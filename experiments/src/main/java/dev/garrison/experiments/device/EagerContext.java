@@ -62,7 +62,7 @@ import org.tensorflow.proto.FunctionDef;
 
 /**
  * TensorFlow's eager C interface, for one device. TensorFlow Java's own classes would leave tensors
- * to the garbage collector. Any thread.
+ * to the garbage collector. Thread-safe.
  *
  * <p>On a GPU, a call returns once its kernels are launched. A copy in either direction waits for
  * all kernels that were launched before it.

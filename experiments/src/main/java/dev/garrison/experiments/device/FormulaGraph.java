@@ -15,8 +15,8 @@ import org.tensorflow.types.TFloat64;
 import org.tensorflow.types.family.TNumber;
 
 /**
- * A {@link Formula} as a function. Its inputs are the rows, and then the numbers if it has any. One
- * thread.
+ * A {@link Formula} as a function. Its inputs are the rows, and then the numbers if it has any. Not
+ * thread-safe.
  */
 final class FormulaGraph {
   private final Formula formula;

@@ -1,9 +1,11 @@
 package dev.garrison.experiments.device;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.experiments.Graphs;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,12 +18,13 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.proto.FunctionDef;
 import org.tensorflow.proto.FunctionDefLibrary;
+import org.tensorflow.proto.NodeDef;
 import org.tensorflow.proto.OpDef;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TFloat64;
 import org.tensorflow.types.family.TType;
 
-/** The graph of a {@link DeviceFunction}, while it is built. One thread. */
+/** The graph of a {@link DeviceFunction}, while it is built. Not thread-safe. */
 public final class FunctionGraph {
   private final Ops tf;
   private final Signature.Builder signature = Signature.builder();
@@ -48,9 +51,20 @@ public final class FunctionGraph {
             .addAllInputArg(inOrder(given.getInputArgList(), body.inputs))
             .clearOutputArg()
             .addAllOutputArg(inOrder(given.getOutputArgList(), body.outputs));
-        return graph.toGraphDef().getLibrary().toBuilder().addFunction(ordered).build();
+        FunctionDefLibrary.Builder library =
+            graph.toGraphDef().getLibrary().toBuilder().addFunction(ordered);
+        library.getFunctionBuilderList().forEach(FunctionGraph::sortNodes);
+        return library.build();
       }
     }
+  }
+
+  /** Their order comes from hashes of addresses, and may decide the order of additions. */
+  private static void sortNodes(FunctionDef.Builder function) {
+    List<NodeDef> sorted =
+        ImmutableList.sortedCopyOf(
+            Comparator.comparing(NodeDef::getName), function.getNodeDefList());
+    function.clearNodeDef().addAllNodeDef(sorted);
   }
 
   private static List<OpDef.ArgDef> inOrder(List<OpDef.ArgDef> arguments, List<String> names) {

@@ -10,7 +10,7 @@ import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TFloat64;
 
 /**
- * The inner products of all pairs of vectors, in double. Any thread.
+ * The inner products of all pairs of vectors, in double. Thread-safe.
  *
  * <p>The vectors are taken in slabs of columns, which bounds the memory of their doubles. A slab is
  * cut into blocks that are multiplied side by side, since a single product with so small a result

@@ -27,8 +27,8 @@ import org.tensorflow.types.TFloat64;
 import org.tensorflow.types.TInt64;
 
 /**
- * One of TensorFlow's devices. Each operation is a function that is built at its first use. Any
- * thread.
+ * One of TensorFlow's devices. Each operation is a function that is built at its first use.
+ * Thread-safe.
  *
  * <p>TensorFlow's own kernels take floats below 2<sup>−126</sup> for zero.
  */

@@ -13,4 +13,10 @@ class CompiledDeviceTest extends TensorFlowDeviceTest {
     return new DeviceSpace<>(
         new TensorFlowDevice(ReplicaOptions.defaults().sessionConfig(), false, true), lines);
   }
+
+  /** Each new length of a row is compiled anew. */
+  @Override
+  protected boolean isExhaustive() {
+    return false;
+  }
 }

@@ -5,8 +5,7 @@ import dev.garrison.experiments.Parameters;
 import java.util.Map;
 
 /**
- * Where a {@link ServerGraph} keeps its vectors. That class checks the arguments. One thread at a
- * time.
+ * Where a {@link ServerGraph} keeps its vectors. That class checks the arguments. Not thread-safe.
  */
 interface ServerVariables extends AutoCloseable {
   /** Sets the parameters; the caller still closes its own reference. */
