@@ -139,9 +139,9 @@ def test_a_run_that_holds_out_patients_resumes_on_other_partitions(spark, tmp_pa
 @pytest.mark.long
 def test_a_labels_recurring_maximum_is_the_users_decision(spark):
     table = spark.sql(
-        "SELECT sin(id) AS x, if(id % 10 = 3, 20000, pmod(hash(id), 4000)) AS payout FROM range(400)"
+        "SELECT sin(id) AS x, if(id % 10 = 3, 20000, pmod(hash(id), 4000)) AS cost FROM range(400)"
     )
-    given = {"labelCol": "payout", "numWorkers": 3, "max_step": 2}
-    with pytest.raises(GarrisonError, match=r"filter such rows out.*list payout in accept"):
+    given = {"labelCol": "cost", "numWorkers": 3, "max_step": 2}
+    with pytest.raises(GarrisonError, match=r"filter such rows out.*list cost in accept"):
         GarrisonRegressor(**given).fit(table)
-    assert GarrisonRegressor(accept=["payout"], **given).fit(table).transform(table).count() == 400
+    assert GarrisonRegressor(accept=["cost"], **given).fit(table).transform(table).count() == 400
