@@ -192,6 +192,14 @@ class DeviceFunctionTest {
   }
 
   @Test
+  void onlyAGpuHasAMemoryOfItsOwn() {
+    try (TensorFlowDevice device = device(false)) {
+      assertTrue(device.memory().isEmpty());
+      assertTrue(device.context.memoryLimit() > 0);
+    }
+  }
+
+  @Test
   void aValueOfTheVariableThatIsNotUnderstoodIsRefused() {
     System.setProperty(Spaces.PROPERTY, "gpu");
     try {
