@@ -3,11 +3,9 @@ package dev.garrison.runner.trainers;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Devices;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.training.Kinds;
@@ -19,6 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EqualBitsTest {
   private static final PluginRegistry REGISTRY = PluginRegistry.load(Kinds.ALL, List.of());
   private static final String VOTE = "median --assignment groups,size:3 --pre-aggregator vote";
+
+  private static final String SERVERS =
+      " --transport tensorflow --client {\"ps\":[\"127.0.0.1:7000\"],\"workers\":[\"127.0.0.1:7001\"]}";
 
   private static RunConfig config(String rule) {
     return RunConfig.of(
@@ -34,18 +35,17 @@ class EqualBitsTest {
         VOTE,
         VOTE + ",tolerance:0.0"
       })
-  void comparingBitsIsRefusedOnAGpuOnly(String rule) {
-    RunConfig config = config(rule);
+  void comparingBitsIsRefusedOnlyOnTheGpusOfTensorFlowsServers(String rule) {
+    RunConfig config = config(rule + SERVERS);
     assertEquals(
         Optional.of("use-gpu"),
-        assertThrows(UserException.class, () -> EqualBits.refuse(REGISTRY, config)).option());
-    assumeTrue(Devices.gpuCount(1) == 0, "this machine has a GPU");
-    assertDoesNotThrow(() -> EqualBits.check(REGISTRY, config));
+        assertThrows(UserException.class, () -> EqualBits.check(REGISTRY, config)).option());
+    assertDoesNotThrow(() -> EqualBits.check(REGISTRY, config(rule)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"median", VOTE + ",tolerance:0.001"})
   void otherRunsMayUseOne(String rule) {
-    assertDoesNotThrow(() -> EqualBits.refuse(REGISTRY, config(rule)));
+    assertDoesNotThrow(() -> EqualBits.check(REGISTRY, config(rule + SERVERS)));
   }
 }

@@ -90,8 +90,9 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
       throw UserException.option(
               "verify",
               stretch,
-              difference.get() + ", but the run had --use-gpu, and GPUs do not repeat their bits")
-          .withRemedy("train on the CPU what you want to verify");
+              difference.get()
+                  + ", but the run had --use-gpu, and other cards or libraries round differently")
+          .withRemedy("verify it on the machine that trained it");
     }
     if (firstDifferent.isPresent()) {
       refuseCorrected(run, stretch, firstDifferent.get(), last, store.steps());

@@ -113,7 +113,8 @@ class ReplayTest {
     train("--model jvm-logistic --max-step 1 --use-gpu");
     Path file = folder.resolve("metrics.csv");
     Files.writeString(file, Files.readString(file).replaceFirst("(\n1,.*,)\\w+", "$1bad"));
-    assertTrue(replay(2, "--verify ..").err().contains("GPUs do not repeat their bits"));
+    assertTrue(
+        replay(2, "--verify ..").err().contains("other cards or libraries round differently"));
   }
 
   @Test

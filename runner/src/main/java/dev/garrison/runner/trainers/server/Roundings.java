@@ -54,7 +54,7 @@ final class Roundings {
     for (int worker : others) {
       if (named.add(pool.place(worker))) {
         LOG.warn(
-            "{} computes other bits than {}, as another kind of processor does, so {}; use one kind,"
+            "{} computes other bits than {}, as another kind of processor or GPU does, so {}; use one kind,"
                 + " or try ONEDNN_MAX_CPU_ISA=AVX2 on all nodes",
             pool.place(worker),
             pool.place(most.get(0)),
