@@ -21,7 +21,8 @@ public final class DeviceRuns {
 
   private DeviceRuns() {}
 
-  private static <T> T in(String space, Supplier<T> work) {
+  /** Does work whose replicas open a kind of space. */
+  public static <T> T in(String space, Supplier<T> work) {
     System.setProperty(Spaces.PROPERTY, space);
     try {
       return work.get();
