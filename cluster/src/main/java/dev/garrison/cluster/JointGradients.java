@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 
 /**
  * Computes the gradients of a step's workers in one call, before their tasks run. If their rows lie
- * on a device, it makes their whole proposals, so that each stage waits for the device once. One
- * thread.
+ * on a device, it makes their whole proposals, so that each stage waits for the device once. Not
+ * thread-safe.
  *
  * <p>A gradient's last bits may then depend on the workers beside it.
  */
