@@ -3,7 +3,7 @@ package dev.garrison.attacks;
 import dev.garrison.aggregators.space.Row;
 import java.util.function.Consumer;
 
-/** A row that never changes. It is made in Java, and a device gets it once. One thread. */
+/** A row that never changes. It is made in Java, and a device gets it once. Not thread-safe. */
 final class FixedRow {
   private final Consumer<float[]> writer;
 

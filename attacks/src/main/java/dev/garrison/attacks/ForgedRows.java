@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Writes forged rows, so that equal ones share a device's vector, and are copied once. Any thread.
+ * Writes forged rows, so that equal ones share a device's vector, and are copied once. Thread-safe.
  */
 final class ForgedRows {
   private ForgedRows() {}

@@ -4,7 +4,7 @@ import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
 import java.util.Map;
 
-/** A vector that an attack keeps from step to step, and in checkpoints. One thread. */
+/** A vector that an attack keeps from step to step, and in checkpoints. Not thread-safe. */
 final class KeptRow {
   private Row row = Row.of(new float[0]);
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 
-/** Small operations on rows of any space. Any thread. */
+/** Small operations on rows of any space. Thread-safe. */
 final class RowArithmetic {
   private RowArithmetic() {}
 
