@@ -97,9 +97,23 @@ final class Contests {
                     .map(recipe -> recipe.withBalance(balanced))
                     .toList());
     Trial linear = best(trials, false).orElseThrow();
+    if (!balanced && data.textColumns().isEmpty() && losesToConstant(vote.trimmed(linear))) {
+      List<Recipe> stronger =
+          Stream.of(NOISY_DECAY, NOISY_DECAY * NOISY_DECAY)
+              .map(Recipe.linear(data)::withDecayTimes)
+              .toList();
+      linear =
+          best(Stream.concat(Stream.of(linear), folds(data).of(stronger).stream()).toList(), false)
+              .orElseThrow();
+    }
     Optional<Trial> net = best(trials, true);
-    return new Contest(
-        data, linear, net, net.filter(trial -> clearlyBeats(trial, linear)).orElse(linear));
+    boolean netWins = net.isPresent() && clearlyBeats(net.get(), linear);
+    return new Contest(data, linear, net, netWins ? net.get() : linear);
+  }
+
+  /** Such a model has fitted noise. */
+  private static boolean losesToConstant(Trial trial) {
+    return trial.score() < (trial.classes() ? trial.baseline() : 0);
   }
 
   private Optional<Trial> best(List<Trial> trials, boolean net) {

@@ -93,6 +93,17 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  void manyUnrelatedInputsAreNotFitted() throws IOException {
+    write(
+        String.join(",", "abcdefghijklmnopqrstuvwxzABCDEFGHIJKLMNO".split("")) + ",y",
+        80,
+        _ -> Doubles.join(",", random.doubles(41).toArray()));
+    Outcome outcome = train();
+    // The training rows' mean is a little worse than that of the few test rows
+    assertTrue(outcome.result("r2") > -0.2, outcome.out());
+  }
+
+  @Test
   void aCountBecomesARegression() throws IOException {
     write("x,y", 400, k -> k % 14 + "," + (k % 14 + random.nextInt(5)));
     Outcome outcome = train();
