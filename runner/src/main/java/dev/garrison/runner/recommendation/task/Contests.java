@@ -97,7 +97,10 @@ final class Contests {
                     .map(recipe -> recipe.withBalance(balanced))
                     .toList());
     Trial linear = best(trials, false).orElseThrow();
-    if (!balanced && data.textColumns().isEmpty() && losesToConstant(vote.trimmed(linear))) {
+    // Periods differ in their level, so there even a good model may lose to the overall mean
+    boolean comparable =
+        !balanced && data.textColumns().isEmpty() && data.train().time(0).isEmpty();
+    if (comparable && losesToConstant(vote.trimmed(linear))) {
       List<Recipe> stronger =
           Stream.of(NOISY_DECAY, NOISY_DECAY * NOISY_DECAY)
               .map(Recipe.linear(data)::withDecayTimes)
