@@ -9,6 +9,7 @@ from garrison._bridge.attack import Attack
 from garrison._bridge.notes import note
 from garrison._bridge.rule import PreAggregator, Rule
 from garrison._bridge.server_view import ServerView, TrustedExamples
+from garrison._bridge.tensor_parts import takes_tensors
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
 from garrison._moved import MovedModules
 from garrison._place import rehearsal_folder as _rehearsal_folder
@@ -49,6 +50,7 @@ __all__ = [
     "simulate",
     "site_count",
     "site_number",
+    "takes_tensors",
     "vote",
 ]
 

@@ -8,11 +8,13 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from garrison._bridge.callbacks import Callbacks, read_with_memory, write_with_memory
+from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.notes import Notes
+from garrison._bridge.part import Part
 from garrison._bridge.rows import floats
 from garrison._bridge.step_view import Answer, StepView, slices
+from garrison._bridge.tensor_parts import in_form
 from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
 
@@ -36,15 +38,21 @@ class AdversaryView(StepView):
     """What a colluding attack knows at one step. It is valid until the attack returns.
 
     An attack is an object with a method `forge(view)`, or a function of the view. It returns one
-    row that all attackers send, or a matrix with a row for each. Rows are flat NumPy arrays. If it
-    has an attribute `target_class`, a run measures how often the `trigger` leads to that class.
+    row that all attackers send, or a matrix with a row for each. Rows are flat NumPy arrays, or
+    with `takes_tensors` tensors. If it has an attribute `target_class`, a run measures how often
+    the `trigger` leads to that class.
     In an `Attack`, there is no model, and the members from `parameters` on are refused.
     """
 
     def __init__(
-        self, name: str, jvm: Connection, answer: Answer, model: KnownModel | ModelInJvm | None
+        self,
+        part: Part,
+        jvm: Connection,
+        callbacks: Callbacks,
+        answer: Answer,
+        model: KnownModel | ModelInJvm | None,
     ):
-        super().__init__(name, jvm, answer)
+        super().__init__(part.name, jvm, answer)
         self._known = model
         self.step = jvm.read_int()
         """The number of the step, from 0."""
@@ -59,8 +67,9 @@ class AdversaryView(StepView):
         """The worker of each honest row."""
         self.attackers = jvm.read_ints()
         """The workers whose rows are to be forged."""
-        rows, self._memory = read_with_memory(jvm, len(self.honest_workers), self._length)
-        self.honest = rows
+        self._carried = callbacks.read_rows(part, jvm, len(self.honest_workers), self._length)
+        self._device = self._carried.device
+        self.honest: _Floats = self._carried.rows
         """A matrix with the rows of all other workers."""
 
     @cached_property
@@ -73,7 +82,8 @@ class AdversaryView(StepView):
 
         The trial runs on a copy, so the defence remembers nothing of it.
         """
-        return self._or_zeros(self._ask("defence", rows=self._forged(forged))[1])
+        rows = floats(self._forged(forged))
+        return self._or_zeros(self._ask("defence", len(rows), rows=rows)[1])
 
     def search(self, goal: Any, *, distinct: bool = False) -> _Floats:
         """The row that moves the defence's result farthest along `goal`, as `shrink` finds it.
@@ -83,14 +93,15 @@ class AdversaryView(StepView):
         """
         row = self._row("goal", goal)
         if not distinct:
-            return self._ask("search", rows=row)[1]
-        return self._ask("search-distinct", rows=row)[1].reshape(len(self.attackers), self._length)
+            return self._shown(self._ask("search", rows=row)[1])
+        rows = self._ask("search-distinct", rows=row)[1]
+        return self._shown(rows.reshape(len(self.attackers), self._length))
 
     @property
     def parameters(self) -> _Floats:
         """A copy of the model's current trained weights, as a row."""
         self._model()
-        return self._ask("parameters")[1]
+        return self._shown(self._ask("parameters")[1])
 
     @property
     def shapes(self) -> dict[str, tuple[int, ...]]:
@@ -114,7 +125,7 @@ class AdversaryView(StepView):
 
         A list has the order of `parameters()`, with or without the frozen ones. None counts as 0.
         """
-        return self._torch_model().rows.to_row(tensors)
+        return self._shown(self._torch_model().rows.to_row(tensors))
 
     @property
     def output_layer(self) -> tuple[str, ...]:
@@ -151,11 +162,11 @@ class AdversaryView(StepView):
 
     def update(self, worker: int | None = None, number: int | None = None) -> _Floats:
         """That batch's gradient, or the change of local steps, as an honest worker computes it."""
-        return self._ask("update", *self._batch_of(worker, number))[1]
+        return self._shown(self._ask("update", *self._batch_of(worker, number))[1])
 
     def gradient(self, inputs: Any, targets: Any, at: Any = None) -> _Floats:
         """The gradient of the loss on any batch, at `parameters` or at the row `at`."""
-        return self._gradient_and_loss(inputs, targets, at)[:-1]
+        return self._shown(self._gradient_and_loss(inputs, targets, at)[:-1])
 
     def loss(self, inputs: Any, targets: Any, at: Any = None) -> float:
         """The loss that `gradient` differentiates."""
@@ -163,7 +174,7 @@ class AdversaryView(StepView):
 
     def _gradient_and_loss(self, inputs: Any, targets: Any, at: Any) -> _Floats:
         model = self._torch_model()
-        there = self.parameters if at is None else self._row("at", at)
+        there = self._ask("parameters")[1] if at is None else self._row("at", at)
         model.made_batch = inputs, targets
         try:
             return self._ask("gradient", rows=there)[1]
@@ -196,22 +207,24 @@ class AdversaryView(StepView):
             raise GarrisonError(f"number: expected 0 to 2^40 - 1, got {number!r}")
         return int(worker), int(number)
 
-    def _forged(self, given: Any) -> _Floats:
+    def _forged(self, given: Any) -> Any:
+        """Returns a matrix with one row for all attackers, or a row for each."""
         shape = len(self.attackers), self._length
-        found = None if given is None else floats(given).shape
+        rows: Any = None if given is None else in_form(given, self._device)
+        found = None if rows is None else tuple(rows.shape)
         if found not in (shape, shape[1:], (1, self._length)):
             raise GarrisonError(
                 f"{self._name}: expected one row of shape {shape[1:]}, or {shape} with a row for"
                 f" each attacker, got {found}"
             )
-        return np.broadcast_to(floats(given), shape)
+        return rows.reshape(-1, self._length)
 
     def _or_zeros(self, row: _Floats) -> _Floats:
-        return row if row.size else np.zeros(self._length, np.float32)
+        return self._shown(row if row.size else np.zeros(self._length, np.float32))
 
     def __getstate__(self) -> dict[str, Any]:
         """An attack may keep a view among its attributes, but not the way to the JVM."""
-        return super().__getstate__() | {"_known": None, "_memory": b""}
+        return super().__getstate__() | {"_known": None, "_carried": None}
 
 
 def forge(
@@ -219,19 +232,18 @@ def forge(
 ) -> None:
     """Answers a request for rows. `answer` serves the JVM's own requests meanwhile."""
     part = callbacks.functions.part(jvm.read_text())
-    view = AdversaryView(part.name, jvm, answer, model)
+    view = AdversaryView(part, jvm, callbacks, answer, model)
+    carried = view._carried
     notes = Notes(view.attackers, view.honest_workers)
     part.exposure.begin_call(view.step, is_trial=False)
 
-    def use(attack: Any) -> _Floats:
+    def use(attack: Any) -> Any:
         call = getattr(attack, "forge", attack)
         with notes.collecting():
-            return part.unwritten.around(
-                lambda: view._forged(call(view)), view._length, view.honest
-            )
+            return part.unwritten.around(lambda: view._forged(call(view)), view._length, carried)
 
     try:
-        rows, memory = callbacks.call(part, use, view._memory, view.seed, None)
-        write_with_memory(view._connection(), [*notes.message, "ok"], rows, memory)
+        rows, memory = callbacks.call(part, use, carried.state, view.seed, None)
+        carried.answer(view._connection(), [*notes.message, "ok"], rows, memory)
     finally:
         view._jvm = None

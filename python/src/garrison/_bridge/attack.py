@@ -7,9 +7,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._bridge.adversary_view import forge
-from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.functions import Functions, colludes
+from garrison._bridge.lending import Lending
 from garrison._bridge.rows import Rows, floats
 from garrison._bridge.rule import Rule, median_statistics
 from garrison._bridge.served import Served
@@ -60,10 +60,15 @@ class Attack(Served):
 
     def _answer(self, request: str, jvm: Connection) -> bool:
         if request == "forge":
-            forge(jvm, Callbacks(self._functions), self._answer, None)
+            forge(jvm, self._callbacks(self._functions), self._answer, None)
             return True
         functions = Functions() if self._against is None else self._against._functions
-        return Callbacks(functions, are_trials=True).answer(request, jvm)
+        return self._callbacks(functions, are_trials=True).answer(request, jvm)
+
+    @property
+    def _lending(self) -> Lending:
+        """The rule's, since the attack tries its rows there."""
+        return (self._against or self)._own_lending
 
     @property
     def is_local(self) -> bool:
@@ -92,9 +97,7 @@ class Attack(Served):
                 # Each time, since loading a state gives either of them a new number
                 with self._jvm.call("aim", self._id, self._against._id):
                     pass
-            with self._step(given, ids, liars) as answer:
-                forged = answer.read_array(self.f, given.length)
-            self.workers = tuple(liars)
+            self.workers, forged = self._step(given, ids, liars)
         return given.several(forged, median_statistics(given))
 
     def tamper(

@@ -3,20 +3,24 @@
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
 
-from garrison._bridge.connection import Connection, Value
+from garrison._bridge.carried_rows import CarriedRows
+from garrison._bridge.connection import Connection
 from garrison._bridge.decorators import decorated_code
 from garrison._bridge.functions import Functions
 from garrison._bridge.hidden_state import Result
 from garrison._bridge.notes import Notes
 from garrison._bridge.part import Part, Use
-from garrison._bridge.rows import floats
 from garrison._bridge.server_view import VIEWS, ServerViews
+from garrison._bridge.tensor_parts import copied, in_form
 from garrison._errors import GarrisonError, NotEnoughRows
+
+if TYPE_CHECKING:
+    from garrison._device.memory import Memory
 
 Seeded = Callable[[int], AbstractContextManager[None]]
 _REQUESTS = {
@@ -40,9 +44,22 @@ class Callbacks:
     """Whether an `Attack` makes the calls."""
     views: ServerViews | None = None
     """Shows the server to the parts that ask for it. Only a run has it."""
+    memory: Memory | None = None
+    """Holds the rows that do not travel."""
+    device: Any = "cpu"
+    """Of the tensors that a part gets if it asks for them."""
+
+    def read_rows(self, part: Part, jvm: Connection, count: int, length: int) -> CarriedRows:
+        return CarriedRows(jvm, (count, length), self.memory, self.device_of(part))
+
+    def device_of(self, part: Part) -> Any:
+        """None if the part takes arrays."""
+        return self.device if part.takes_tensors else None
 
     def answer(self, request: str, jvm: Connection) -> bool:
         """False if the request is of another kind."""
+        if self.memory is not None and self.memory.answer(request, jvm):
+            return True
         is_trial = request.startswith("trial-")
         request = request.removeprefix("trial-")
         if request not in _REQUESTS:
@@ -89,41 +106,41 @@ class Callbacks:
     def _views(self, part: Part, jvm: Connection, step: int) -> AbstractContextManager[Any]:
         if self.views is None or not part.views:
             return nullcontext({})
-        return self.views.during_call(part.name, jvm, step)
+        return self.views.during_call(part.name, jvm, step, self.device_of(part))
 
     def _apply(self, part: Part, jvm: Connection, is_rule: bool, is_trial: bool) -> None:
         step, seed, length, f = (jvm.read_int() for _ in range(4))
         if not part.is_in_trial_run:
             part.exposure.begin_call(step, is_trial=is_trial)
         workers = jvm.read_ints()
-        rows, memory = read_with_memory(jvm, len(workers), length)
+        given = self.read_rows(part, jvm, len(workers), length)
         reason = "left no row"
         notes = Notes(workers)
 
-        def use(function: Any) -> NDArray[np.float32]:
+        def use(function: Any) -> Any:
             nonlocal reason
             offered = {"f": f, "workers": list(workers), **views}
             asked = part.keywords | self._asked_views(part)
             try:
                 # Attacks send huge values on purpose
                 with np.errstate(over="ignore", invalid="ignore"), notes.collecting():
-                    result = function(rows.copy(), **{k: offered[k] for k in asked})
+                    result = function(given.copy(), **{k: offered[k] for k in asked})
             except NotEnoughRows as error:
                 reason = str(error)
-                return rows[:0]
+                return np.empty((0, length), np.float32)
             except TypeError as error:
                 if self.views is None and (name := _missing_view(part, error)):
                     raise _lacks_view(part, name) from error
                 raise
-            return (_row if is_rule else _matrix)(part.name, result, rows).copy()
+            return copied((_row if is_rule else _matrix)(part.name, result, given))
 
-        def checked(function: Any) -> NDArray[np.float32]:
-            values = length if is_rule else rows.size
-            return part.unwritten.around(lambda: use(function), values, rows)
+        def checked(function: Any) -> Any:
+            values = length if is_rule else len(workers) * length
+            return part.unwritten.around(lambda: use(function), values, given)
 
         try:
             with self._views(part, jvm, step) as views:
-                result, memory = self.call(part, checked, memory, seed, step)
+                result, memory = self.call(part, checked, given.state, seed, step)
         except Exception as error:
             # A rule may not expect a trial's attack, or the rows of a rate that is far too high
             if isinstance(error, GarrisonError) or not part.is_in_trial_run:
@@ -131,12 +148,12 @@ class Callbacks:
             jvm.write("failed", f"{part.name}: {type(error).__name__}: {error}")
             return
         if not len(result):
-            write_with_memory(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
+            given.answer(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
         elif is_rule:
-            write_with_memory(jvm, [*notes.message, "ok"], result, memory)
+            given.answer(jvm, [*notes.message, "ok"], result, memory)
         else:
-            senders = [workers[k] for k in _origins(part, result, rows)]
-            write_with_memory(jvm, [*notes.message, "ok", senders], result, memory)
+            senders = [workers[k] for k in _origins(part, result, given)]
+            given.answer(jvm, [*notes.message, "ok", senders], result, memory)
 
 
 def _lacks_view(part: Part, name: str) -> GarrisonError:
@@ -152,39 +169,27 @@ def _missing_view(part: Part, error: TypeError) -> str | None:
     return next((name for name in sorted(part.view_parameters) if f"'{name}'" in missing), None)
 
 
-def read_with_memory(jvm: Connection, count: int, length: int) -> Result:
-    """The end of a request from PythonMemory.java."""
-    rows, memory = np.split(jvm.read_array(count * length + jvm.read_int()), [count * length])
-    return rows.reshape(count, length), memory.astype("<u2").tobytes()
-
-
-def write_with_memory(
-    jvm: Connection, values: Sequence[Value], rows: NDArray[np.float32], memory: bytes
-) -> None:
-    """Two bytes make a float, since four could make a NaN. A pickle ignores the padding."""
-    pairs = floats(np.frombuffer(memory + bytes(len(memory) % 2), "<u2"))
-    jvm.write(*values, pairs.size, rows=[rows, pairs])
-
-
-def _row(name: str, result: Any, rows: NDArray[np.float32]) -> NDArray[np.float32]:
-    count, length = rows.shape
+def _row(name: str, result: Any, given: CarriedRows) -> Any:
+    """Returns a matrix with the one row."""
+    count, length = given.shape
     if (shape := tuple(np.shape(result))) != (length,):
         raise GarrisonError(
             f"{name}: expected one row of shape ({length},) for {count} such rows, got"
             f" {type(result).__name__} of shape {shape}; reduce them along axis 0"
         )
-    return floats(result)
+    return in_form(result, given.device)[None]
 
 
-def _matrix(name: str, result: Any, rows: NDArray[np.float32]) -> NDArray[np.float32]:
-    count, length = rows.shape
-    shape: tuple[int, ...] = () if result is None else floats(result).shape
+def _matrix(name: str, result: Any, given: CarriedRows) -> Any:
+    count, length = given.shape
+    matrix: Any = None if result is None else in_form(result, given.device)
+    shape: tuple[int, ...] = () if matrix is None else tuple(matrix.shape)
     if shape != (0,) and (shape[1:] != (length,) or shape[0] > count):
         raise GarrisonError(
             f"{name}: expected up to {count} rows of length {length} from a pre-aggregator, got"
             f" {type(result).__name__} of shape {shape}; only the last in a list is the rule"
         )
-    return floats(result)
+    return matrix
 
 
 def _rows_for(part: Part, n: int) -> int:
@@ -194,23 +199,24 @@ def _rows_for(part: Part, n: int) -> int:
     return max(1, int(count))
 
 
-def _origins(part: Part, result: NDArray[np.float32], rows: NDArray[np.float32]) -> Sequence[int]:
+def _origins(part: Part, result: Any, given: CarriedRows) -> Sequence[int]:
     """The given row whose worker each resulting one counts for."""
-    most = _rows_for(part, len(rows)) if hasattr(part.given, "rows_for") else len(rows)
+    count = given.shape[0]
+    most = _rows_for(part, count) if hasattr(part.given, "rows_for") else count
     if len(result) > most:
         raise GarrisonError(
-            f"{part.name}: returned {len(result)} rows, but rows_for({len(rows)}) is {most};"
+            f"{part.name}: returned {len(result)} rows, but rows_for({count}) is {most};"
             " correct one of them"
         )
-    if len(result) == len(rows):
-        return range(len(rows))
-    left, found = list(range(len(rows))), []
+    if len(result) == count:
+        return range(count)
+    left, found = list(range(count)), []
     for row in result:
-        if (same := next((k for k in left if np.array_equal(rows[k], row)), None)) is None:
-            if most < len(rows):
+        if (same := next((k for k in left if (given.rows[k] == row).all()), None)) is None:
+            if most < count:
                 return range(len(result))
             raise GarrisonError(
-                f"{part.name}: made {len(result)} new rows of {len(rows)}, which the rule must know"
+                f"{part.name}: made {len(result)} new rows of {count}, which the rule must know"
                 " beforehand; give it a method rows_for(n) that returns their number"
             )
         left.remove(same)

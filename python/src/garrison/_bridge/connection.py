@@ -57,6 +57,10 @@ class Connection:
     def close(self) -> None:
         self._socket.close()
 
+    def limit_waits(self, seconds: float) -> None:
+        """A longer wait for the JVM then raises TimeoutError."""
+        self._socket.settimeout(seconds)
+
     def write(self, *values: Value, rows: Iterable[NDArray[np.float32]] = ()) -> None:
         """Sends one message. A list travels as its length and its integers."""
         for value in values:

@@ -8,6 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._bridge.fingerprints import variables
+from garrison._bridge.rows import floats
 from garrison._errors import GarrisonError
 
 # A prime, so that the checks do not always meet the same trial of a search
@@ -17,8 +18,8 @@ _ROUNDING = 1e-4
 _SHARED = "changes, and trials and runs share it; if results depend on it, scores are wrong"
 _REMEDY = "keep all state in the attributes of an object, which Garrison copies"
 
-Result = tuple[NDArray[np.float32], bytes]
-"""The rows that a call returned, and the state after it."""
+Result = tuple[Any, bytes]
+"""The array or tensor that a call returned, and the state after it."""
 
 
 class HiddenStateCheck:
@@ -44,7 +45,7 @@ class HiddenStateCheck:
         after, generators_after = variables(self._part)
         changed = _changed(before, after)
         drew = generators != generators_after
-        if may_repeat and not drew and _differ(result[0], call()[0]):
+        if may_repeat and not drew and _differ(floats(result[0]), floats(call()[0])):
             if changed:
                 raise GarrisonError(
                     f"{self._name}: remembers earlier calls in `{changed}`, so trials and runs"

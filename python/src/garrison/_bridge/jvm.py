@@ -79,9 +79,10 @@ class Jvm:
         *request: Value,
         rows: Iterable[NDArray[np.float32]] = (),
         callback: Callable[[str, Connection], bool] = lambda *_: False,
+        on_abandoning: Callable[[], None] = lambda: None,
     ) -> Iterator[Connection]:
         """Yields a connection from which to read the answer, or raises the JVM's failure."""
-        with self._connection() as connection:
+        with self._connection(on_abandoning) as connection:
             connection.write(*request, rows=rows)
             while callback(status := connection.read_text(), connection):
                 pass
@@ -92,7 +93,7 @@ class Jvm:
         raise failure(status, message)
 
     @contextmanager
-    def _connection(self) -> Iterator[Connection]:
+    def _connection(self, on_abandoning: Callable[[], None]) -> Iterator[Connection]:
         try:
             connection = self._take()
             try:
@@ -100,9 +101,10 @@ class Jvm:
             except BaseException:
                 # After Ctrl-C, the next call must not read the rest of this answer
                 connection.close()
+                on_abandoning()
                 raise
             self._idle.append(connection)
-        except (Closed, BrokenPipeError):
+        except Closed, BrokenPipeError:
             # Its sockets close a moment before it has a status
             with suppress(subprocess.TimeoutExpired):
                 self._process.wait(5)

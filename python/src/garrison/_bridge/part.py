@@ -18,6 +18,7 @@ from garrison._bridge.records import leave_records, set_reuse_warning, warn_of_r
 from garrison._bridge.saved_variables import SavedVariables
 from garrison._bridge.server_view import VIEWS
 from garrison._bridge.snapshots import Snapshots, owner
+from garrison._bridge.tensor_parts import is_marked
 from garrison._bridge.unwritten import UnwrittenCheck
 from garrison._errors import GarrisonError
 
@@ -51,6 +52,10 @@ class Part:
         if default is not None and default is not inspect.Parameter.empty:
             del asked["workers"]
         return asked.keys() & {"f", "workers"}
+
+    @cached_property
+    def takes_tensors(self) -> bool:
+        return is_marked(self.given)
 
     @cached_property
     def view_parameters(self) -> set[str]:

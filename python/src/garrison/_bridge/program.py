@@ -29,6 +29,7 @@ class Program:
         self._command = [str(home() / "bin/garrison"), *words]
         self._translate = translate
         self._process: subprocess.Popen[str] | None = None
+        self._spare: Connection | None = None
         self._readers: list[threading.Thread] = []
         self._errors: list[str] = []
         self._interrupted = False
@@ -50,14 +51,15 @@ class Program:
         """Answers its requests until it ends. False if it ended with a negative verdict."""
         try:
             with self._orderly_interrupt(), suppress(Closed):
-                jvm = Connection(self._start, lambda: self._status() is None)
-                with closing(jvm):
-                    while True:
-                        answer(jvm.read_text(), jvm)
-        except BaseException:
+                self._serve(Connection(self._start, self._is_alive), answer)
+        except BaseException as error:
             self._signal(signal.SIGTERM)
+            if self._spare is not None and isinstance(error, Exception):
+                self._lend_rows(self._spare, answer)
             raise
         finally:
+            if self._spare is not None:
+                self._spare.close()
             self._finish()
         status = self._status()
         if self._interrupted:
@@ -66,6 +68,26 @@ class Program:
             return status == 0
         reason = "\n".join(self._errors) or f"garrison ended with status {status}; see its output"
         raise (Diverged if status == _DIVERGED else GarrisonError)(reason)
+
+    def _serve(self, jvm: Connection, answer: Callable[[str, Connection], None]) -> None:
+        with closing(jvm):
+            while True:
+                if (request := jvm.read_text()) == "spare":
+                    self._spare = Connection(jvm.write, self._is_alive)
+                else:
+                    answer(request, jvm)
+
+    def _lend_rows(self, spare: Connection, answer: Callable[[str, Connection], None]) -> None:
+        """Lets a run that has failed save the state that lies in PyTorch's memory."""
+        spare.limit_waits(_GRACE)
+        try:
+            with suppress(Closed):
+                self._serve(spare, answer)
+        except (OSError, LookupError, RuntimeError) as error:
+            print(f"warn: the run cannot save its latest state: {error!r}", file=sys.stderr)
+
+    def _is_alive(self) -> bool:
+        return self._status() is None
 
     def _start(self, folder: str) -> None:
         caller = {"GARRISON_PYTHON_CALLER": folder, "GARRISON_PARENTS": str(os.getpid())}

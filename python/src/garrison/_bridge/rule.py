@@ -53,10 +53,9 @@ class Rule(Served):
         """
         self.excluded = ()
         given, ids = self._read(rows, workers)
-        with self._turn(), self._step(given, ids) as answer:
-            self.excluded = answer.read_ints()
-            result = answer.read_array(given.length)
-        return given.one(result, median_statistics(given))
+        with self._turn():
+            self.excluded, result = self._step(given, ids, count=1)
+        return given.one(result[0], median_statistics(given))
 
 
 class PreAggregator(Served):
@@ -79,9 +78,8 @@ class PreAggregator(Served):
         Rows in one array or tensor give one, and any others give a list.
         """
         given, ids = self._read(rows, workers)
-        with self._turn(), self._step(given, ids) as answer:
-            self.workers = answer.read_ints()
-            result = answer.read_array(len(self.workers), given.length)
+        with self._turn():
+            self.workers, result = self._step(given, ids)
         return given.several(result, median_statistics(given))
 
 

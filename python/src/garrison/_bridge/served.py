@@ -4,7 +4,7 @@ import re
 import threading
 import weakref
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import contextmanager
 from typing import Any
 
 import numpy as np
@@ -13,6 +13,7 @@ from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection, Value
 from garrison._bridge.functions import Functions
 from garrison._bridge.jvm import jvm
+from garrison._bridge.lending import Lending
 from garrison._bridge.records import warn_of_reuse
 from garrison._bridge.rows import Rows, floats, unpack
 from garrison._errors import GarrisonError, NotEnoughRows
@@ -60,6 +61,8 @@ class Served:
     def _start(self) -> None:
         self._jvm = jvm()
         self._lock = threading.Lock()
+        self._own_lending = Lending(self._jvm)
+        self._device: Any = "cpu"
         self._id, self._release = self._create()
 
     def _create(self) -> tuple[int, Any]:
@@ -74,7 +77,15 @@ class Served:
         return number, release
 
     def _answer(self, request: str, jvm: Connection) -> bool:
-        return Callbacks(self._functions).answer(request, jvm)
+        return self._callbacks(self._functions).answer(request, jvm)
+
+    def _callbacks(self, functions: Functions, are_trials: bool = False) -> Callbacks:
+        memory = self._lending.memory
+        return Callbacks(functions, are_trials=are_trials, memory=memory, device=self._device)
+
+    @property
+    def _lending(self) -> Lending:
+        return self._own_lending
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({self.spec!r}, n={self.n}, f={self.f})"
@@ -85,7 +96,7 @@ class Served:
         It holds only text, numbers and bytes. A Python object's attributes are in it once a call
         has changed them.
         """
-        with self._turn(), self._jvm.call("save", self._id) as answer:
+        with self._turn(), self._lending.call("save", self._id, callback=self._answer) as answer:
             step = answer.read_int()
             typed = {answer.read_text(): answer.read_text() for _ in range(answer.read_int())}
             sizes = {answer.read_text(): answer.read_int() for _ in range(answer.read_int())}
@@ -138,7 +149,7 @@ class Served:
         return f"{self._KIND} {self.spec} with n={self.n}, f={self.f}, seed={self._seed}"
 
     def __reduce__(self) -> tuple[Any, ...]:
-        local = "_jvm", "_lock", "_id", "_release"
+        local = "_jvm", "_lock", "_id", "_release", "_own_lending", "_device"
         fields = {k: value for k, value in vars(self).items() if k not in local}
         return object.__new__, (type(self),), (fields, self.state_dict(), _PICKLE_FORMAT)
 
@@ -171,11 +182,20 @@ class Served:
             raise GarrisonError(
                 f"workers: expected {len(given)} different numbers from 0 to 2^31 - 1, got {ids}"
             )
-        return Rows(given, stacked=hasattr(rows, "ndim")), ids
+        return Rows(given, hasattr(rows, "ndim"), self._lending.serves), ids
 
     def _step(
-        self, rows: Rows, ids: list[int], *arguments: Value
-    ) -> AbstractContextManager[Connection]:
-        parts = [part for k in np.argsort(ids) for part in rows.weights[k]]
+        self, rows: Rows, ids: list[int], *arguments: Value, count: int | None = None
+    ) -> tuple[tuple[int, ...], Any]:
+        """Returns the answer's workers, and a matrix with `count` rows or one for each of them."""
+        order, self._device = np.argsort(ids), rows.device
+        lent = [rows.flat_tensor(k) for k in order] if rows.are_lent else []
+        parts = [] if lent else [part for k in order for part in rows.weights[k]]
         request = "call", self._id, *arguments, *rows.layers(), sorted(ids)
-        return self._jvm.call(*request, rows=parts, callback=self._answer)
+        with self._lending.call(*request, lent=lent, rows=parts, callback=self._answer) as answer:
+            workers = answer.read_ints()
+            if not lent:
+                return workers, answer.read_array(count or len(workers), rows.length)
+            slots, memory = answer.read_ints(), self._lending.memory
+            assert memory is not None
+            return workers, memory.matrix(slots) if slots else lent[0].new_empty(0, rows.length)

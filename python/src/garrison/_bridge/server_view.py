@@ -45,7 +45,7 @@ class ServerView(StepView):
     @property
     def parameters(self) -> NDArray[np.float32]:
         """A copy of the trained weights that this step will update, as a row."""
-        return self._ask("parameters")[1]
+        return self._shown(self._ask("parameters")[1])
 
     @property
     def rate(self) -> float:
@@ -69,7 +69,7 @@ class ServerView(StepView):
 
         A list has the order of `parameters()`, with or without the frozen ones. None counts as 0.
         """
-        return self._rows.to_row(tensors)
+        return self._shown(self._rows.to_row(tensors))
 
     def __getstate__(self) -> dict[str, Any]:
         """A rule may keep a view among its attributes, but not the model's tensors."""
@@ -92,15 +92,16 @@ class TrustedExamples:
 
     def gradient(self, at: Any = None) -> NDArray[np.float32]:
         """The gradient of that loss, as a row."""
-        return self._ask_at("gradient", at)
+        return self._server._shown(self._ask_at("gradient", at))
 
     def update(self) -> NDArray[np.float32]:
         """The reference of `fltrust`, which has the workers' local steps and clipping."""
-        return self._server._ask("update")[1]
+        return self._server._shown(self._server._ask("update")[1])
 
     def _ask_at(self, question: str, at: Any) -> NDArray[np.float32]:
-        point = self._server.parameters if at is None else self._server._row("at", at)
-        return self._server._ask(question, rows=point)[1]
+        server = self._server
+        point = server._ask("parameters")[1] if at is None else server._row("at", at)
+        return server._ask(question, rows=point)[1]
 
 
 @dataclass(frozen=True)
@@ -113,10 +114,13 @@ class ServerViews:
     """Knows the order of a PyTorch module, if the model is one."""
 
     @contextmanager
-    def during_call(self, name: str, jvm: Connection, step: int) -> Iterator[dict[str, Any]]:
-        """Yields the views by the names of their parameters."""
+    def during_call(
+        self, name: str, jvm: Connection, step: int, device: Any
+    ) -> Iterator[dict[str, Any]]:
+        """Yields the views by the names of their parameters. Without a device, they give arrays."""
         rows = self.rows() if self.rows else TensorRows(self.shapes())
         server = ServerView(name, jvm, self.answer, step, rows.shapes, rows)
+        server._device = device
         try:
             yield {"server": server, "trusted": TrustedExamples(server)}
             # Raise any failure of a question that the rule caught, since the JVM still waits

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 from garrison._bridge.connection import Connection, Value
 from garrison._bridge.jvm import failure
 from garrison._bridge.rows import floats
+from garrison._bridge.tensor_parts import in_form
 from garrison._errors import GarrisonError
 
 Answer = Callable[[str, Connection], bool]
@@ -22,6 +23,8 @@ class StepView:
     """The base of the views that are valid during one call."""
 
     _length: int
+    _device: Any = None
+    """That of the rows which it returns; None for arrays."""
 
     def __init__(self, name: str, jvm: Connection, answer: Answer) -> None:
         self._name, self._answer = name, answer
@@ -32,6 +35,11 @@ class StepView:
         if (row := floats(given)).shape != (self._length,):
             raise GarrisonError(f"{name}: expected shape ({self._length},), got {row.shape}")
         return row
+
+    def _shown(self, values: _Floats) -> _Floats:
+        """Gives a part that takes tensors a tensor."""
+        shown: _Floats = in_form(values, self._device)
+        return shown
 
     def _ask(self, *question: Value, rows: Any = None) -> tuple[tuple[int, ...], _Floats]:
         jvm, self._jvm = self._connection(), None
@@ -57,7 +65,7 @@ class StepView:
 
     def __getstate__(self) -> dict[str, Any]:
         """Leaves out the connection, so that an object may keep a view among its attributes."""
-        return vars(self) | {"_jvm": None, "_answer": None}
+        return vars(self) | {"_jvm": None, "_answer": None, "_device": None}
 
 
 def slices(shapes: Shapes) -> dict[str, slice]:

@@ -1,10 +1,12 @@
 """Notices a result that comes from `np.empty` and was not fully written."""
 
 from collections.abc import Callable
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
+from garrison._bridge.carried_rows import CarriedRows
 from garrison._errors import GarrisonError
 
 # A NaN that no computation produces by itself, but that sums and conversions pass on
@@ -23,13 +25,11 @@ class UnwrittenCheck:
         self.is_on = True
         self._calls = 0
 
-    def around(
-        self, call: Callable[[], NDArray[np.float32]], values: int, inputs: NDArray[np.float32]
-    ) -> NDArray[np.float32]:
+    def around(self, call: Callable[[], Any], values: int, inputs: CarriedRows) -> Any:
         """Makes a call whose result probably has that many values."""
         self._calls += 1
-        is_due = self.is_on and self._calls <= _CHECKED_CALLS
-        if not is_due or values > _MAX_VALUES or _has_marker(inputs):
+        is_due = self.is_on and self._calls <= _CHECKED_CALLS and inputs.device is None
+        if not is_due or values > _MAX_VALUES or _has_marker(inputs.rows):
             return call()
         blocks = [np.full(values, _MARKER, kind) for kind in _BLOCKS * ["f4", "f8"]]
         blocks.clear()

@@ -3,9 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
-import numpy as np
 import torch
-from numpy.typing import NDArray
 
 from garrison._bridge.decorators import decorated_code
 from garrison._bridge.part import is_required, parameters
@@ -25,11 +23,11 @@ class ClientLoss:
         """Valid after `settle`."""
         return "start" in self._asked
 
-    def set_start(self, weights: Sequence[Any], row: NDArray[np.float32]) -> None:
-        """Sets what the round began with. An empty row stands for the current weights."""
+    def set_start(self, weights: Sequence[Any], row: torch.Tensor | None) -> None:
+        """Sets what the round began with. None stands for the current weights."""
         self._start = {}
-        if row.size:
-            parts = torch.tensor(row, device="cpu").split([weight.numel() for weight in weights])
+        if row is not None:
+            parts = row.clone().split([weight.numel() for weight in weights])
             for weight, part in zip(weights, parts, strict=True):
                 self._start[id(weight)] = part.to(weight).view(weight.shape)
 

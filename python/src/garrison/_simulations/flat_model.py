@@ -57,6 +57,13 @@ class FlatModel:
         torch.clear_autocast_cache()
         unflatten(row, self.weights)
 
+    def write_change(self, start: Tensor, row: Tensor) -> None:
+        """Writes the weights that were loaded from `start`, less the current ones."""
+        pairs = zip(_pairs(self.weights, start), _pairs(self.weights, row), strict=True)
+        for (weight, old), (_, change) in pairs:
+            loaded = old.to(weight.dtype).to(row)
+            torch.sub(loaded, weight.detach().to(row), out=change)
+
     def load_state(self, state: Tensor) -> None:
         unflatten(state, self.state())
 

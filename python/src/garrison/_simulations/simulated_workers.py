@@ -17,6 +17,8 @@ from garrison._bridge.connection import Connection, Value
 from garrison._bridge.functions import Functions
 from garrison._bridge.server_view import ServerViews
 from garrison._bridge.tensor_rows import TensorRows
+from garrison._device.choice import keeps_rows
+from garrison._device.memory import Memory
 from garrison._errors import GarrisonError
 from garrison._simulations.array_triggers import ArrayTriggers
 from garrison._simulations.attacked_examples import Asked, AttackedExamples
@@ -31,7 +33,7 @@ from garrison._simulations.own_client import OwnClient
 from garrison._simulations.own_scores import own_scores
 from garrison._simulations.partitions import divide
 from garrison._simulations.requests import Request, read_request
-from garrison._simulations.step_gradients import StepGradients
+from garrison._simulations.step_gradients import LOG, StepGradients
 from garrison._simulations.task import Function, Task
 from garrison._simulations.task_code import TaskCode
 from garrison.torch import save
@@ -40,6 +42,8 @@ from garrison.torch import save
 _WITHHELD = np.array([0x7FC0_1055], np.uint32).view(np.float32)
 # So many examples show whether a model's outputs are finite
 _TRIED = 32
+# A sample of a row takes one value in so many
+_SAMPLED = 1009
 # So many values of gradients wait for the JVM at most, unless one gradient has more
 _WAITING_ON_CPU, _WAITING_ON_CARD = 2**24, 2**28
 
@@ -64,11 +68,14 @@ class SimulatedWorkers:
         self._file = folder / "initial.safetensors"
         self._arrays = ArrayTriggers(examples)
         self._device = next(self._model.parameters()).device
+        self._memory = Memory(self._device)
         self._result: NDArray[np.float32] | None = None
         views = ServerViews(
             self._answer_within_call, lambda: self._known.rows.shapes, lambda: self._known.rows
         )
-        self._callbacks = Callbacks(functions, self._seeded, views=views)
+        self._callbacks = Callbacks(
+            functions, self._seeded, views=views, memory=self._memory, device=self._device
+        )
         self._shards: dict[tuple[int, int], list[list[int]]] = {}
         self._rows = torch.empty(0)
         self.exports = False
@@ -121,6 +128,8 @@ class SimulatedWorkers:
                 raise GarrisonError("the server is of another version; install both from one place")
 
     def _answer_within_call(self, request: str, jvm: Connection) -> bool:
+        if self._memory.answer(request, jvm):
+            return True
         # The draws of the attack or rule must go on where they were
         with own_randomness():
             self.answer(request, jvm)
@@ -216,7 +225,17 @@ class SimulatedWorkers:
             self._own_evaluate is not None,
             len(hashes),
             *(text for item in hashes.items() for text in item),
+            *self._describe_memory(),
         )
+
+    def _describe_memory(self) -> tuple[bool, int]:
+        """Whether the rows stay here, and the bytes of the model's card if it has one."""
+        length = sum(weight.numel() for weight in self._model.parameters() if weight.requires_grad)
+        keeps = keeps_rows(self._device, length, gains_on_cpu=self._client is not None)
+        LOG.debug("rows: %s", self._device if keeps else "heap")
+        if self._device.type != "cuda":
+            return keeps, 0
+        return keeps, torch.cuda.get_device_properties(self._device).total_memory
 
     def _read_layout(self, jvm: Connection) -> None:
         weights, state = ([jvm.read_text() for _ in range(jvm.read_int())] for _ in range(2))
@@ -296,29 +315,34 @@ class SimulatedWorkers:
         return self._batches(list(map(self._attacked.untouched, indices)), (0, 1), offsets)
 
     def _gradient_rows(self, request: Request) -> Iterator[Any]:
-        """Yields each worker's gradient, state and loss."""
+        """Yields each worker's gradient unless it has a slot, and then its state and loss."""
         flat, count = self._flat, len(request.asked)
         waiting = _WAITING_ON_CPU if self._device.type == "cpu" else _WAITING_ON_CARD
-        most = max(1, min(count, waiting // flat.dimension))
+        most = count if request.slots else max(1, min(count, waiting // flat.dimension))
+        kept = [self._memory.new(slot, flat.dimension) for slot in request.slots]
         weights = None if request.weights is None else request.weights.to(self._device)
         state = request.state.to(self._device)
-        if len(self._rows) < most:
+        if not kept and len(self._rows) < most:
             self._rows = state.new_empty(most, flat.dimension)
         for start in range(0, count, most):
             group = slice(start, start + most)
             offsets = request.offsets[group]
             batches = self._batches(request.asked[group], request.seeds[group], offsets)
-            rows, states = self._rows[: batches.count], state.new_empty(batches.count, len(state))
+            rows = kept or self._rows[: batches.count]
+            states = state.new_empty(batches.count, len(state))
             losses = self._gradients.compute(
                 weights, state, batches, rows, states, has_offsets=offsets.numel() > 0
             )
             weights = None
             tails = _array(torch.cat([states, losses[:, None]], 1))
+            if kept:
+                yield tails
+                return
             for row, tail in zip(rows, tails, strict=True):
                 yield from (_array(row), tail)
 
     def _evaluate(self, jvm: Connection) -> None:
-        asked, made = self._load_request(jvm, training=False), self._known.made_batch
+        asked, made = self._load(self._read_request(jvm), training=False), self._known.made_batch
         inputs, targets = self._on_device(made or self._attacked.batch(asked))
         count = len(asked.indices)
         with torch.no_grad():
@@ -331,25 +355,31 @@ class SimulatedWorkers:
         jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
 
     def _train_client(self, client: OwnClient, jvm: Connection) -> None:
-        asked = self._load_request(jvm, training=None)
+        request, flat = self._read_request(jvm), self._flat
+        asked = self._load(request, training=None)
         step, steps, rate_bits = (jvm.read_int() for _ in range(3))
         rate = float(str(np.int32(rate_bits).view(np.float32)))
         data = self._attacked.data_set(asked)
-        start = [_array(weight).copy() for weight in self._flat.weights]
+        if not request.slots and not len(self._rows):
+            self._rows = request.state.new_empty(1, flat.dimension, device=self._device)
+        slots = request.slots
+        delta = self._memory.new(slots[0], flat.dimension) if slots else self._rows[0]
         try:
             loss = client.train(self._model, data, step, steps, rate)
         except Exception:
             # A loss may raise an error where an attack has merely ruined the model
             if not self._is_ruined(asked):
                 raise
-            loss, start = np.nan, [np.full_like(part, np.nan) for part in start]
-        with np.errstate(over="ignore", invalid="ignore"):
-            pairs = zip(start, self._flat.weights, strict=True)
-            delta = [old - _array(new) for old, new in pairs]
-        if not any(part.any() for part in delta):
+            loss = np.nan
+            delta.fill_(np.nan)
+        else:
+            assert request.weights is not None
+            flat.write_change(request.weights, delta)
+        if not _has_nonzero(delta):
             self._code.refuse_client_of_given_model()
         reported = _WITHHELD if loss is None else np.array([loss], np.float32)
-        jvm.write(rows=[*delta, *map(_array, self._flat.state()), reported])
+        sent = flat.state() if slots else [delta, *flat.state()]
+        jvm.write(rows=[*map(_array, sent), reported])
 
     def _is_ruined(self, asked: Asked) -> bool:
         inputs, _ = self._on_device(self._attacked.batch(asked.part(slice(_TRIED))))
@@ -358,7 +388,7 @@ class SimulatedWorkers:
         return not all(part.isfinite().all() for part in outputs if torch.is_tensor(part))
 
     def _score(self, evaluate: Function, jvm: Connection) -> None:
-        data = self._examples.subset(self._load_request(jvm, training=None).indices)
+        data = self._examples.subset(self._load(self._read_request(jvm), training=None).indices)
         scores = own_scores(evaluate, self._model, data)
         self.score_names = list(scores)
         values: list[Value] = [len(scores)]
@@ -368,13 +398,12 @@ class SimulatedWorkers:
         jvm.write(*values)
 
     def _read_request(self, jvm: Connection) -> Request:
-        request = read_request(jvm, self._flat.dimension, self._flat.state_size)
+        request = read_request(jvm, self._flat.dimension, self._flat.state_size, self._memory)
         self._loss.set_start(self._flat.weights, request.round_start)
         return request
 
-    def _load_request(self, jvm: Connection, training: bool | None) -> Asked:
+    def _load(self, request: Request, training: bool | None) -> Asked:
         """Loads the model of a request with one batch, and seeds the generators."""
-        request = self._read_request(jvm)
         if request.weights is not None:
             self._flat.load_weights(request.weights)
         self._flat.load_state(request.state)
@@ -390,6 +419,11 @@ class SimulatedWorkers:
 
     def _seed(self, number: int) -> None:
         seed_all(number, self._device)
+
+
+def _has_nonzero(row: Any) -> bool:
+    """A sample nearly always spares the pass over the whole row."""
+    return bool(row[::_SAMPLED].any() or row.any())
 
 
 def _array(tensor: Any) -> Any:

@@ -4,6 +4,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.space.Row;
+import dev.garrison.core.marks.Internal;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.TreeMap;
@@ -31,7 +32,8 @@ public final class Rehearsal {
   }
 
   /** The same for rows of the honest rows' space. With wrapped arrays, the trial is on the heap. */
-  Rehearsal(AdversaryView view, Row[] forged) {
+  @Internal
+  public Rehearsal(AdversaryView view, Row[] forged) {
     this.view = view;
     Proposals honest = view.honest();
     boolean onHeap = Arrays.stream(forged).anyMatch(row -> row.space().isHeap());

@@ -105,10 +105,12 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   /** Whether each gradient is that of one batch of its own, at the parameters as they are. */
   private boolean readsPlainBatches(LocalWork work) {
-    return !work.isAudit()
-        && own.size() == 1
-        && own.getFirst().gradients().isOneBatch()
-        && !Iterables.any(attacks, LocalAttack::corruptsParameters);
+    return own.size() == 1 && own.getFirst().gradients().isOneBatch() && seesTrueParameters(work);
+  }
+
+  /** Whether it computes for itself, at the parameters as they are. */
+  private boolean seesTrueParameters(LocalWork work) {
+    return !work.isAudit() && !Iterables.any(attacks, LocalAttack::corruptsParameters);
   }
 
   /**
@@ -147,6 +149,16 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       ComputeSlot bench,
       Row row,
       Supplier<float[]> scratch) {
+    Optional<ClientRounds> client = own.getFirst().gradients().client();
+    if (client.isPresent() && own.size() == 1 && seesTrueParameters(work)) {
+      begin(own, step, work, parameters, bench);
+      float[] averages = new float[bench.lane().stateSize()];
+      GradientRequest request = bench.request(step, parameters, attacks, new float[0], averages);
+      ClientRound round = new ClientRound(step, work.steps(), work.rate());
+      ahead = new Report(client.get().train(request, round, row), averages);
+      hooks.steer(row, scratch);
+      return;
+    }
     if (work.steps() == 0 || !readsPlainBatches(work)) {
       ahead = update(step, work, parameters, bench, scratch.get());
       Row.of(scratch.get()).copyTo(row);

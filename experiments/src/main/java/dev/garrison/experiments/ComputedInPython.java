@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.aggregators.python.PythonDevice;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.traits.Graphless;
 import java.util.Map;
@@ -20,6 +21,9 @@ public interface ComputedInPython extends Graphless {
   static boolean hasOwnScores(Model model) {
     return model instanceof ComputedInPython python && python.hasOwnScores();
   }
+
+  /** Returns PyTorch's memory, if the rows are to stay there. */
+  Optional<PythonDevice> device();
 
   /** Whether the program gave {@code client}. */
   boolean hasClient();

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.ByteDataBuffer;
 import org.tensorflow.ndarray.buffer.DataBuffers;
@@ -68,6 +69,10 @@ final class ParameterValues {
       onHost = new OnHost(tensor, tensor::close);
     }
     return onHost;
+  }
+
+  Optional<Row> original() {
+    return Optional.ofNullable(original);
   }
 
   Row row(RowSpace space) {

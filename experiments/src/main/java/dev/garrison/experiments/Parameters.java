@@ -74,6 +74,11 @@ public final class Parameters implements AutoCloseable {
     return values.row(space);
   }
 
+  /** Returns the device's row in which the values began, as {@link #row} does; empty for none. */
+  Optional<Row> original() {
+    return values.original();
+  }
+
   /**
    * The same parameters with a model's running averages, which evaluations use.
    *

@@ -2,9 +2,13 @@ package dev.garrison.experiments;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Suppliers;
+import com.google.common.primitives.Longs;
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.aggregators.python.PythonDevice;
+import dev.garrison.aggregators.space.DeviceSpace;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
 
 /** What a {@link Replica} asks of {@code _simulated_workers.py}. Any thread; calls take turns. */
 final class PythonReplica {
@@ -26,23 +31,27 @@ final class PythonReplica {
 
   private final PythonCaller caller = PythonCaller.current();
   private final DataShape data;
+  private final Optional<PythonDevice> device;
   private final int width;
   private final float[] initialState;
 
-  /** Used only during a call. */
-  private final float[] weights;
+  private final boolean usesRoundStart;
 
-  /** Likewise; empty unless the loss takes the parameters that a round began with. */
-  private final float[] roundStart;
+  /** Used only during a call, like the next; both are allocated at their first use. */
+  private final Supplier<float[]> weights;
+
+  private final Supplier<float[]> roundStart;
 
   private volatile double maxNorm = Double.POSITIVE_INFINITY;
 
   PythonReplica(DataShape data, ComputedInPython model, int dimension, float[] initialState) {
+    device = model.device();
     this.data = data;
     this.initialState = initialState;
     width = model.hasOutputs() ? Math.max(1, data.classes()) : 0;
-    weights = new float[dimension];
-    roundStart = model.usesRoundStart() ? new float[dimension] : NONE;
+    usesRoundStart = model.usesRoundStart();
+    weights = Suppliers.memoize(() -> new float[dimension]);
+    roundStart = Suppliers.memoize(() -> new float[dimension]);
   }
 
   /**
@@ -62,7 +71,7 @@ final class PythonReplica {
       @Override
       public float[] gradients(Parameters parameters, List<BatchGradient> wanted) {
         parameters.state().ifPresent(server -> server.copyTo(state));
-        return caller.call(python -> askGradients(python, parameters, state, wanted));
+        return askGradients(parameters, state, wanted);
       }
     };
   }
@@ -70,66 +79,84 @@ final class PythonReplica {
   /**
    * @param state what each batch starts from; gets what the last one ends with
    */
-  private float[] askGradients(
-      PythonConnection python, Parameters parameters, float[] state, List<BatchGradient> wanted)
-      throws IOException {
+  private float[] askGradients(Parameters parameters, float[] state, List<BatchGradient> wanted) {
     float[] losses = new float[wanted.size()];
-    float[][] rows = wanted.stream().map(asked -> arrayFor(asked.out())).toArray(float[][]::new);
+    Row[] rows = wanted.stream().map(BatchGradient::out).toArray(Row[]::new);
     boolean isLimited = Double.isFinite(maxNorm);
     if (isLimited && !isFinite(parameters)) {
       for (int k = 0; k < rows.length; k++) {
         losses[k] = diverged(rows[k]);
       }
-    } else {
-      ask(python, "gradients", parameters, state, wanted);
-      // After each gradient come the state and the loss
-      float[][] tails = new float[rows.length][state.length + 1];
-      List<float[]> answer = new ArrayList<>();
-      for (int k = 0; k < rows.length; k++) {
-        Collections.addAll(answer, rows[k].length > 0 ? rows[k] : weights, tails[k]);
-      }
-      python.readRows(answer.toArray(float[][]::new));
-      for (int k = 0; k < rows.length; k++) {
-        float[] statistics = wanted.get(k).statistics();
-        System.arraycopy(tails[k], 0, statistics, 0, statistics.length);
-        losses[k] =
-            isLimited && norm(rows[k]) > maxNorm ? diverged(rows[k]) : tails[k][state.length];
-      }
-      System.arraycopy(tails[rows.length - 1], 0, state, 0, state.length);
+      return losses;
     }
+    float[][] tails =
+        askRows(
+            rows,
+            state.length,
+            (python, slots) -> ask(python, "gradients", parameters, state, wanted, slots));
+    double[] squared = isLimited ? squaredNorms(rows) : new double[rows.length];
     for (int k = 0; k < rows.length; k++) {
-      if (!wanted.get(k).out().space().isHeap()) {
-        Row.of(rows[k]).copyTo(wanted.get(k).out());
-      }
+      float[] statistics = wanted.get(k).statistics();
+      System.arraycopy(tails[k], 0, statistics, 0, statistics.length);
+      losses[k] = Math.sqrt(squared[k]) > maxNorm ? diverged(rows[k]) : tails[k][state.length];
     }
+    System.arraycopy(tails[rows.length - 1], 0, state, 0, state.length);
     return losses;
   }
 
-  private static float[] arrayFor(Row row) {
-    return row.space().isHeap() ? row.values() : new float[row.dimension()];
+  /** Writes a request for rows. Without slots to fill, Python sends the rows. */
+  private interface RowRequest {
+    void write(PythonConnection python, List<Long> slots) throws IOException;
+  }
+
+  /** Has Python fill rows, and returns what comes after each: the state, and then the loss. */
+  private float[][] askRows(Row[] rows, int stateSize, RowRequest request) {
+    float[][] tails = new float[rows.length][stateSize + 1];
+    Optional<DeviceSpace<Long>> there = PythonDevice.of(rows[0].space());
+    if (there.isPresent()) {
+      // Python then writes to the memory of their old values
+      Arrays.stream(rows).forEach(there.get()::give);
+      List<Long> slots = device.orElseThrow().newSlots(rows.length);
+      caller.call(python -> {
+        request.write(python, slots);
+        python.readRows(tails);
+        return tails;
+      });
+      there.get().assign(slots, rows);
+      return tails;
+    }
+    return caller.call(python -> {
+      request.write(python, List.of());
+      List<float[]> answer = new ArrayList<>();
+      for (int k = 0; k < rows.length; k++) {
+        Collections.addAll(
+            answer, rows[k].dimension() > 0 ? rows[k].values() : weights.get(), tails[k]);
+      }
+      python.readRows(answer.toArray(float[][]::new));
+      return tails;
+    });
   }
 
   /** See {@link GradientComputer#clientDelta}. */
   float clientDelta(
-      Parameters start,
-      Batch examples,
-      ClientRound round,
-      Seed seed,
-      float[] out,
-      float[] statistics) {
+      Parameters start, Batch examples, ClientRound round, Seed seed, Row out, float[] statistics) {
     float[] state = stateOf(start);
-    float[] loss = new float[1];
-    return caller.call(python -> {
-      ask(python, "client", start, state, examples, seed);
-      python.writeLong(round.step());
-      python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
-      python.flush();
-      // The client changes the weights that Python has loaded
-      caller.switchTo(round);
-      python.readRows(out, state, loss);
-      System.arraycopy(state, 0, statistics, 0, statistics.length);
-      return loss[0];
-    });
+    List<BatchGradient> wanted = List.of(new BatchGradient(examples, NONE, seed, NONE, NONE));
+    float[] tail =
+        askRows(
+            new Row[] {out},
+            state.length,
+            (python, slots) -> {
+              // Python needs the weights beside the model, whose own the client changes
+              caller.switchTo(round);
+              ask(python, "client", start, state, wanted, slots);
+              python.writeLong(round.step());
+              python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
+              python.flush();
+              caller.switchTo(round);
+            })[0];
+    System.arraycopy(tail, 0, statistics, 0, statistics.length);
+    return tail[state.length];
   }
 
   /** See {@link Replica#ownScores}. */
@@ -163,20 +190,28 @@ final class PythonReplica {
   }
 
   private boolean isFinite(Parameters parameters) {
-    parameters.copyTo(weights);
-    return Double.isFinite(norm(weights));
+    Row values = parameters.original().orElseGet(() -> Row.of(parameters.toArray()));
+    return values.space().finite(values)[0];
   }
 
-  private static double norm(float[] values) {
+  private static double[] squaredNorms(Row[] rows) {
+    return rows[0].space().isHeap()
+        ? Arrays.stream(rows).mapToDouble(row -> squaredNorm(row.values())).toArray()
+        : rows[0].space().squaredNorms(rows);
+  }
+
+  private static double squaredNorm(float[] values) {
     double squares = 0;
     for (double value : values) {
       squares += value * value;
     }
-    return Math.sqrt(squares);
+    return squares;
   }
 
-  private static float diverged(float[] gradient) {
-    Arrays.fill(gradient, Float.NaN);
+  private static float diverged(Row gradient) {
+    float[] values = new float[gradient.dimension()];
+    Arrays.fill(values, Float.NaN);
+    Row.of(values).copyTo(gradient);
     return Float.NaN;
   }
 
@@ -224,16 +259,23 @@ final class PythonReplica {
         request,
         parameters,
         state,
-        List.of(new BatchGradient(batch, NONE, seed, NONE, NONE)));
+        List.of(new BatchGradient(batch, NONE, seed, NONE, NONE)),
+        List.of());
   }
 
-  /** Writes what {@code requests.py} reads. The weights travel only if Python has others. */
+  /**
+   * Writes what {@code requests.py} reads. The weights travel only if Python has others, and does
+   * not have these in its memory.
+   *
+   * @param slots that Python is to fill with the rows; empty if it is to send them
+   */
   private void ask(
       PythonConnection python,
       String request,
       Parameters parameters,
       float[] state,
-      List<BatchGradient> wanted)
+      List<BatchGradient> wanted,
+      List<Long> slots)
       throws IOException {
     // A refusal must come before anything is written
     int size = wanted.getFirst().batch().size();
@@ -255,21 +297,43 @@ final class PythonReplica {
       float[] factor = {batch.inputs()[ExampleField.FACTOR.at(0)]};
       Collections.addAll(rows, wanted.get(k).offsets(), batch.targets(), factor);
     }
-    boolean loads = caller.switchTo(parameters);
-    if (loads) {
-      parameters.copyTo(weights);
+    Sent loaded = caller.switchTo(parameters) ? sent(parameters, weights) : Sent.NOTHING;
+    Sent start =
+        parameters
+            .roundStart()
+            .filter(_ -> usesRoundStart)
+            .map(values -> sent(values, roundStart))
+            .orElse(Sent.NOTHING);
+    rows.addAll(0, List.of(loaded.values(), state, start.values()));
+
+    if (device.isPresent()) {
+      device.get().writeOrders(python);
     }
-    boolean sendsStart = roundStart.length > 0 && parameters.roundStart().isPresent();
-    if (sendsStart) {
-      parameters.roundStart().get().copyTo(roundStart);
-    }
-    rows.addAll(0, List.of(loads ? weights : NONE, state, sendsStart ? roundStart : NONE));
     python.writeText(request);
-    python.writeList(loads ? 1 : 0, sendsStart ? 1 : 0, wanted.getFirst().offsets().length);
+    python.writeLongs(loaded.slot(), start.slot(), wanted.getFirst().offsets().length);
+    python.writeLongs(Longs.toArray(slots));
     python.writeList(seeds);
     python.writeList(poisons);
     python.writeList(indices);
     python.writeList(triggered);
     python.writeRows(rows.toArray(float[][]::new));
+  }
+
+  /** Parameters in a request: in a slot, or with their values, or left out. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared
+  private record Sent(long slot, float[] values) {
+    static final long TRAVELS = -1;
+    static final Sent NOTHING = new Sent(0, NONE);
+  }
+
+  /** The slot stays filled, since parameters never change, and stay open during a request. */
+  private static Sent sent(Parameters parameters, Supplier<float[]> buffer) {
+    Optional<Row> row = parameters.original();
+    Optional<DeviceSpace<Long>> there = row.map(Row::space).flatMap(PythonDevice::of);
+    if (there.isPresent()) {
+      return new Sent(there.get().reading(new Row[] {row.orElseThrow()}, List::getFirst), NONE);
+    }
+    parameters.copyTo(buffer.get());
+    return new Sent(Sent.TRAVELS, buffer.get());
   }
 }

@@ -4,6 +4,8 @@ import com.google.common.base.Suppliers;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +28,12 @@ public final class PythonCaller {
 
   private final PythonConnection connection;
   private Object loaded;
+
+  /** Held while a message is under way. It guards the next two fields. */
+  private final ReentrantLock wire = new ReentrantLock();
+
+  private Optional<PythonConnection> spare = Optional.empty();
+  private boolean hasFailed;
 
   private PythonCaller(PythonConnection connection) {
     this.connection = connection;
@@ -69,11 +77,55 @@ public final class PythonCaller {
    * @throws UserException if it has done so, or has ended
    */
   public synchronized <T> T call(Call<T> call) {
+    return through(() -> connection, call);
+  }
+
+  /**
+   * Makes a call that concerns only a {@link PythonDevice}. It needs no turn, and after a failure
+   * it takes the spare connection.
+   */
+  <T> T callMemory(Call<T> call) {
+    return through(() -> hasFailed ? spare.orElse(connection) : connection, call);
+  }
+
+  private <T> T through(Supplier<PythonConnection> chosen, Call<T> call) {
+    wire.lock();
     try {
-      return call.through(connection);
+      return call.through(chosen.get());
     } catch (IOException e) {
+      hasFailed = true;
       throw gone(e);
+    } finally {
+      wire.unlock();
     }
+  }
+
+  /**
+   * Works out the answer to a question that Python has asked within a call. Other threads may use
+   * its memory meanwhile, since the work may wait for them.
+   */
+  public <T> T meanwhile(Supplier<T> work) {
+    int holds = wire.getHoldCount();
+    for (int k = 0; k < holds; k++) {
+      wire.unlock();
+    }
+    try {
+      return work.get();
+    } finally {
+      for (int k = 0; k < holds; k++) {
+        wire.lock();
+      }
+    }
+  }
+
+  /** Opens a second connection, through which a run can save its rows after Python has failed. */
+  public void openSpare() {
+    call(python -> {
+      python.writeText("spare");
+      python.flush();
+      spare = Optional.of(new PythonConnection(Path.of(python.readText())));
+      return spare;
+    });
   }
 
   /** Returns Python's answer to a question about the function or object of that name. */

@@ -113,6 +113,14 @@ public final class PythonConnection implements Closeable {
     writeInts(values);
   }
 
+  /** Writes the count, and then the values. */
+  public void writeLongs(long... values) throws IOException {
+    writeInts(values.length);
+    for (long value : values) {
+      out.writeLong(value);
+    }
+  }
+
   public void writeInts(int... values) throws IOException {
     for (int value : values) {
       out.writeLong(value);

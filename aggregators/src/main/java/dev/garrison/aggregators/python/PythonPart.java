@@ -4,12 +4,13 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleContext;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.checks.PluginGuard;
 import dev.garrison.core.state.ForwardingStateful;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -67,27 +68,36 @@ final class PythonPart {
 
   /** The numbers of the rows that are finite, rising. */
   static int[] finite(Proposals proposals) {
-    return IntStream.range(0, proposals.count())
-        .filter(i -> Vectors.allFinite(proposals.row(i)))
-        .toArray();
+    boolean[] finite = proposals.space().finite(proposals.handles());
+    return IntStream.range(0, finite.length).filter(i -> finite[i]).toArray();
   }
 
-  /** Calls it with the finite rows, and with an f that is lower by one for each other row. */
-  <T> T call(String request, Proposals proposals, int[] finite, PythonCaller.Call<T> answer) {
+  /** Reads what an answer has before its rows, and returns the rows that are to get those. */
+  interface Targets {
+    Row[] read(PythonConnection python) throws IOException;
+  }
+
+  /**
+   * Calls it with the finite rows, and with an f that is lower by one for each other row.
+   *
+   * @return the results
+   */
+  Row[] call(String request, Proposals proposals, int[] finite, Targets targets) {
     if (finite.length == 0) {
       throw new NotEnoughProposalsException(name + ": got no finite row");
     }
+    Row[] rows = IntStream.of(finite).mapToObj(proposals::handle).toArray(Row[]::new);
+    CarriedRows carried = new CarriedRows(rows, rows.length);
     return PythonCaller.current()
         .call(python -> {
-          python.writeText(PluginGuard.isInTrial() ? "trial-" + request : request);
+          carried.begin(python, PluginGuard.isInTrial() ? "trial-" + request : request);
           python.writeText(name);
           python.writeLong(proposals.step());
           python.writeLong(seed.derive("python", proposals.step()).value());
           python.writeInts(
               proposals.dimension(), Math.max(0, f - (proposals.count() - finite.length)));
           python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
-          memory.send(
-              python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
+          carried.send(python, memory);
           String status = python.readText();
           while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
             if (status.equals(FAILED)) {
@@ -101,10 +111,12 @@ final class PythonPart {
           }
           if (status.equals(SKIPPED)) {
             String reason = python.readText();
-            memory.receive(python);
+            carried.receive(python, memory);
             throw new NotEnoughProposalsException(reason);
           }
-          return answer.through(python);
+          Row[] out = targets.read(python);
+          carried.receive(python, memory, out);
+          return out;
         });
   }
 }

@@ -6,12 +6,13 @@ import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.UsesContext;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.marks.OptionalMemory;
 import dev.garrison.core.marks.Unlisted;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 public final class PythonPreAggregator implements PreAggregator, OptionalMemory, UsesContext {
   private final PythonPart part;
   private final boolean merges;
+  private final OwnRows results = new OwnRows();
 
   /** Refuses to be built without a Python program. */
   public PythonPreAggregator(
@@ -43,29 +45,32 @@ public final class PythonPreAggregator implements PreAggregator, OptionalMemory,
   @Override
   public Proposals apply(Proposals proposals) {
     int[] finite = PythonPart.finite(proposals);
-    SortedMap<Integer, float[]> rows =
+    SortedMap<Integer, Row> rows = new TreeMap<>();
+    var _ =
         part.call(
-            "pre-aggregate", proposals, finite, python -> read(python, proposals.dimension()));
+            "pre-aggregate",
+            proposals,
+            finite,
+            python -> {
+              int[] workers = python.readInts();
+              Row like = proposals.handle(0);
+              Row[] made =
+                  like.space().isHeap()
+                      ? Row.ofEach(new float[workers.length][like.dimension()])
+                      : results.first(workers.length, like);
+              for (int i = 0; i < workers.length; i++) {
+                rows.put(workers[i], made[i]);
+              }
+              return made;
+            });
     int most = after(new Cohort(proposals.count(), 0)).n();
     for (int i = 0; i < proposals.count() && rows.size() < most; i++) {
       if (Arrays.binarySearch(finite, i) < 0) {
-        rows.put(proposals.worker(i), proposals.row(i));
+        rows.put(proposals.worker(i), proposals.handle(i));
       }
     }
-    return new Proposals(
-        proposals.step(), Ints.toArray(rows.keySet()), rows.values().toArray(float[][]::new));
-  }
-
-  private SortedMap<Integer, float[]> read(PythonConnection python, int dimension)
-      throws IOException {
-    int[] workers = python.readInts();
-    float[][] rows = new float[workers.length][dimension];
-    part.memory.receive(python, rows);
-    SortedMap<Integer, float[]> byWorker = new TreeMap<>();
-    for (int i = 0; i < workers.length; i++) {
-      byWorker.put(workers[i], rows[i]);
-    }
-    return byWorker;
+    return Proposals.ofRows(
+        proposals.step(), Ints.toArray(rows.keySet()), rows.values().toArray(Row[]::new));
   }
 
   @Override

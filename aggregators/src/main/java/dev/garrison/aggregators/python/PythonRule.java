@@ -3,8 +3,10 @@ package dev.garrison.aggregators.python;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RowRule;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.UsesContext;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -15,12 +17,12 @@ import java.util.stream.IntStream;
 
 /**
  * A Python function or object as a rule. Like a bundled rule, it leaves out rows that are not
- * finite, and lowers f by one for each. One call at a time. Cost: three copies of the rows, and the
- * function.
+ * finite, and lowers f by one for each. One call at a time. Cost: up to three copies of the rows,
+ * and the function.
  */
 @Plugin(name = "python", summary = "a function of the Python program that started this run")
 @Unlisted
-public final class PythonRule implements Aggregator, OptionalMemory, UsesContext {
+public final class PythonRule implements RowRule, OptionalMemory, UsesContext {
   private final PythonPart part;
 
   /** Refuses to be built without a Python program. */
@@ -32,20 +34,13 @@ public final class PythonRule implements Aggregator, OptionalMemory, UsesContext
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     int[] finite = PythonPart.finite(proposals);
     IntStream.range(0, proposals.count())
         .filter(i -> Arrays.binarySearch(finite, i) < 0)
         .forEach(proposals::exclude);
-    part.call(
-        "rule",
-        proposals,
-        finite,
-        python -> {
-          part.memory.receive(python, out);
-          return out;
-        });
+    var _ = part.call("rule", proposals, finite, _ -> new Row[] {out});
   }
 
   @Override
@@ -58,13 +53,13 @@ public final class PythonRule implements Aggregator, OptionalMemory, UsesContext
     part.use(context, Aggregator.KIND);
   }
 
-  private final class WithMemory extends PythonPart.Remembering implements Aggregator {
+  private final class WithMemory extends PythonPart.Remembering implements RowRule {
     WithMemory() {
       super(part);
     }
 
     @Override
-    public void aggregate(Proposals proposals, float[] out) {
+    public void aggregate(Proposals proposals, Row out) {
       PythonRule.this.aggregate(proposals, out);
     }
   }

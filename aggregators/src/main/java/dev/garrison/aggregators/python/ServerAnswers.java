@@ -13,31 +13,40 @@ import java.util.List;
 /** Answers the questions of {@code server_view.py}. A loss or gradient in turn calls Python. */
 record ServerAnswers(RuleContext context) {
   void answer(String question, PythonConnection python, Proposals proposals) throws IOException {
-    float[] row = new float[proposals.dimension()];
     switch (question) {
       case "worker-count" -> python.reply(new float[0], context.get(WorkerIds.class).count());
       case "shapes" -> writeShapes(python, proposals.dimension());
       case "rate" -> python.reply(new float[] {context.get(ServerParameters.class).rate()});
+      default -> {
+        float[] row = new float[proposals.dimension()];
+        if (question.equals("loss") || question.equals("gradient")) {
+          python.readRows(row);
+        }
+        python.reply(
+            PythonCaller.current().meanwhile(() -> compute(question, proposals.step(), row)));
+      }
+    }
+  }
+
+  /** The row has the question's point, or else gets the answer. */
+  private float[] compute(String question, long step, float[] row) {
+    return switch (question) {
       case "parameters" -> {
         context.get(ServerParameters.class).copyTo(row);
-        python.reply(row);
+        yield row;
       }
       case "update" -> {
-        context.get(TrustedGradient.class).compute(proposals.step(), row);
-        python.reply(row);
+        context.get(TrustedGradient.class).compute(step, row);
+        yield row;
       }
-      case "loss" -> {
-        python.readRows(row);
-        python.reply(new float[] {context.get(TrustedGradient.class).loss(row)});
-      }
+      case "loss" -> new float[] {context.get(TrustedGradient.class).loss(row)};
       case "gradient" -> {
-        python.readRows(row);
         float[] gradient = new float[row.length];
         context.get(TrustedGradient.class).gradient(row, gradient);
-        python.reply(gradient);
+        yield gradient;
       }
       default -> throw new IllegalStateException("unknown question " + question);
-    }
+    };
   }
 
   /** Describes a model that Python does not have itself. */

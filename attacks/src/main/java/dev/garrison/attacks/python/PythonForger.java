@@ -3,32 +3,37 @@ package dev.garrison.attacks.python;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.python.CarriedRows;
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.aggregators.python.PythonMemory;
 import dev.garrison.aggregators.python.PythonNotes;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
-import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.GoalSearch;
 import dev.garrison.attacks.KnownModel;
 import dev.garrison.attacks.Rehearsal;
+import dev.garrison.attacks.RowAttack;
 import dev.garrison.attacks.Steering;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * Has Python forge a step's rows, and meanwhile answers the questions of {@code adversary_view.py}.
  * An answer may in turn call Python, for a rule or a gradient. One call at a time.
  */
-class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
+class PythonForger implements RowAttack, AggregateWatcher, Stateful {
   private static final String PREVIOUS = "previous";
 
   private final String name;
@@ -37,7 +42,8 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
   private final PythonMemory memory;
   private final GoalSearch search = new GoalSearch();
   private final GoalSearch distinctSearch = new GoalSearch(new Steering(20, true));
-  private float[] previous = {};
+  private final OwnRows kept = new OwnRows();
+  private Row previous = Row.of(new float[0]);
 
   PythonForger(String name, Seed seed, Optional<KnownModel> model) {
     PythonCaller.current();
@@ -48,49 +54,46 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
   }
 
   @Override
-  public void forge(AdversaryView view, float[][] forged) {
+  public void forge(AdversaryView view, Row[] forged) {
     Proposals honest = view.honest();
+    CarriedRows carried = new CarriedRows(honest.handles(), forged.length);
     PythonCaller.current()
         .call(python -> {
-          python.writeText("forge");
+          carried.begin(python, "forge");
           python.writeText(name);
           python.writeLong(honest.step());
           python.writeLong(seed.derive("python", honest.step()).value());
           python.writeInts(honest.dimension(), view.cohort().n(), view.cohort().f());
           python.writeList(IntStream.range(0, honest.count()).map(honest::worker).toArray());
           python.writeList(Ints.toArray(view.byzantine()));
-          memory.send(python, honest.rows());
+          carried.send(python, memory);
           for (String asked = python.readText();
               !asked.equals(PythonConnection.OK);
               asked = python.readText()) {
             answer(asked, python, view, forged);
           }
-          memory.receive(python, forged);
+          carried.receive(python, memory, forged);
           return forged;
         });
   }
 
-  private void answer(String asked, PythonConnection python, AdversaryView view, float[][] forged)
+  private void answer(String asked, PythonConnection python, AdversaryView view, Row[] forged)
       throws IOException {
-    float[] row = new float[view.honest().dimension()];
+    int d = view.honest().dimension();
     switch (asked) {
-      case PREVIOUS -> python.reply(previous);
+      case PREVIOUS -> reply(python, () -> copy(previous));
       case PythonNotes.REQUEST -> PythonNotes.receive(python, view.honest());
       case "defence" -> {
-        python.readRows(forged);
-        python.reply(new Rehearsal(view, forged).run(row) ? row : new float[0]);
+        float[][] tried = new float[python.readInt()][d];
+        python.readRows(tried);
+        reply(python, () -> defend(view, tried, forged));
       }
-      case "search" -> {
-        python.readRows(row);
-        search.forge(view, row, forged);
-        python.reply(forged[0]);
+      case "search", "search-distinct" -> {
+        float[] goal = new float[d];
+        python.readRows(goal);
+        reply(python, () -> search(view, goal, !asked.equals("search"), forged));
       }
-      case "search-distinct" -> {
-        python.readRows(row);
-        distinctSearch.forge(view, row, forged);
-        python.reply(Floats.concat(forged));
-      }
-      case "parameters" -> python.reply(model.orElseThrow().parameters());
+      case "parameters" -> reply(python, model.orElseThrow()::parameters);
       case "momentum" -> python.reply(new float[] {model.orElseThrow().workerMomentum()});
       case "look-ahead" ->
           python.reply(new float[0], model.orElseThrow().workersLookAhead() ? 1 : 0);
@@ -105,30 +108,75 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
                 .toArray());
       }
       case "update" -> {
-        model.orElseThrow().update(python.readInt(), python.readLong(), row);
-        python.reply(row);
+        int worker = python.readInt();
+        long number = python.readLong();
+        reply(python, () -> update(worker, number, new float[d]));
       }
       case "gradient" -> {
-        float[] at = new float[row.length];
+        float[] at = new float[d];
         python.readRows(at);
-        // Python computes on the attack's batch in place of this one
-        Batch any = model.orElseThrow().batch(view.byzantine().first(), 0);
-        float[] loss = {model.orElseThrow().gradient(at, any, row)};
-        python.reply(Floats.concat(row, loss));
+        reply(python, () -> gradientAndLoss(view, at));
       }
       default -> throw new IllegalStateException("unknown question " + asked);
     }
   }
 
+  private static void reply(PythonConnection python, Supplier<float[]> answer) throws IOException {
+    python.reply(PythonCaller.current().meanwhile(answer));
+  }
+
+  /** Tries one row for all attackers, or a row for each. A skipped step gives no values. */
+  private static float[] defend(AdversaryView view, float[][] tried, Row[] forged) {
+    for (int k = 0; k < forged.length; k++) {
+      (k < tried.length ? Row.of(tried[k]) : forged[0]).copyTo(forged[k]);
+    }
+    float[] result = new float[view.honest().dimension()];
+    return new Rehearsal(view, forged).run(result) ? result : new float[0];
+  }
+
+  private float[] search(AdversaryView view, float[] goal, boolean distinct, Row[] forged) {
+    (distinct ? distinctSearch : search).forge(view, Row.of(goal), forged);
+    return distinct
+        ? Floats.concat(Arrays.stream(forged).map(PythonForger::copy).toArray(float[][]::new))
+        : copy(forged[0]);
+  }
+
+  private float[] update(int worker, long number, float[] out) {
+    model.orElseThrow().update(worker, number, out);
+    return out;
+  }
+
+  private float[] gradientAndLoss(AdversaryView view, float[] at) {
+    // Python computes on the attack's batch in place of this one
+    Batch any = model.orElseThrow().batch(view.byzantine().first(), 0);
+    float[] gradient = new float[at.length];
+    float[] loss = {model.orElseThrow().gradient(at, any, gradient)};
+    return Floats.concat(gradient, loss);
+  }
+
+  private static float[] copy(Row row) {
+    float[] values = new float[row.dimension()];
+    if (values.length > 0) {
+      row.copyTo(Row.of(values));
+    }
+    return values;
+  }
+
   @Override
   public void applied(float[] aggregate) {
-    previous = aggregate.clone();
+    applied(Row.of(aggregate));
+  }
+
+  @Override
+  public void applied(Row aggregate) {
+    previous = kept.get(0, aggregate);
+    aggregate.copyTo(previous);
   }
 
   @Override
   public Map<String, float[]> state() {
     Map<String, float[]> state = new HashMap<>(memory.state());
-    state.put(PREVIOUS, previous);
+    state.put(PREVIOUS, copy(previous));
     return state;
   }
 
@@ -136,7 +184,7 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
   public void restore(Map<String, float[]> state) {
     // Without it, the attack is new to this run
     if (state.containsKey(PREVIOUS)) {
-      previous = state.get(PREVIOUS);
+      previous = Row.of(state.get(PREVIOUS));
       memory.restore(state);
     }
   }

@@ -30,6 +30,8 @@ final class RuleServer {
 
   private final Map<Long, Served> served = new ConcurrentHashMap<>();
 
+  private final Map<Long, LentMemory> memories = new ConcurrentHashMap<>();
+
   private RuleServer() {}
 
   public static void main(String[] none) throws IOException {
@@ -40,10 +42,15 @@ final class RuleServer {
       String[] words = line.split(" ", 2);
       switch (words[0]) {
         case "connect" -> server.connect(Path.of(words[1]));
-        case "release" -> server.served.remove(Long.parseLong(words[1]));
+        case "release" -> server.release(Long.parseLong(words[1]));
         default -> throw new IllegalStateException("unknown command " + line);
       }
     }
+  }
+
+  private void release(long number) {
+    served.remove(number);
+    memories.remove(number);
   }
 
   private void connect(Path folder) throws IOException {
@@ -80,6 +87,8 @@ final class RuleServer {
         case "rule" -> create(id, python, ServedRule::new);
         case "pre-aggregator" -> create(id, python, ServedPreAggregator::new);
         case "attack" -> create(id, python, ServedAttacks::create);
+        case "lend" ->
+            memories.computeIfAbsent(id, _ -> new LentMemory()).lend(python, this::answer);
         case "call" -> served.get(id).call(python);
         case "save" -> served.get(id).save(python);
         case "load" -> served.get(id).load(python);

@@ -5,8 +5,10 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
+import dev.garrison.attacks.AttackCalls;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.ParameterRanges;
@@ -50,14 +52,20 @@ final class ServedColluders extends Served {
     ImmutableSortedSet<Integer> byzantine =
         ImmutableSortedSet.copyOf(Ints.asList(python.readInts()));
     Proposals honest = received.read(python, step, byzantine.size());
-    float[][] forged = received.results();
+    Row[] forged = received.results();
     if (forged.length > 0) {
-      withDefence(
-          known -> attack.forge(new AdversaryView(honest, byzantine, cohort, known), forged));
+      withDefence(known -> forge(new AdversaryView(honest, byzantine, cohort, known), forged));
     }
     step++;
-    python.writeText(PythonConnection.OK);
-    python.writeRows(forged);
+    ReceivedRows.answer(python, Ints.toArray(byzantine), forged);
+  }
+
+  private void forge(AdversaryView view, Row[] forged) {
+    if (view.honest().space().isHeap()) {
+      attack.forge(view, Row.valuesOf(forged));
+    } else {
+      AttackCalls.forge(attack, view, forged);
+    }
   }
 
   private void withDefence(Consumer<KnownDefence> forging) {

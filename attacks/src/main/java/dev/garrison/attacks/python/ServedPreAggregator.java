@@ -33,9 +33,8 @@ final class ServedPreAggregator extends Served {
     for (PreAggregator part : chain) {
       rows = part.apply(rows);
     }
-    python.writeText(PythonConnection.OK);
-    python.writeList(IntStream.range(0, rows.count()).map(rows::worker).toArray());
-    python.writeRows(rows.rows());
+    int[] workers = IntStream.range(0, rows.count()).map(rows::worker).toArray();
+    ReceivedRows.answer(python, workers, rows.handles());
   }
 
   @Override

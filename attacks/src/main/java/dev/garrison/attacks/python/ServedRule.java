@@ -4,9 +4,12 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.PluginRegistry;
@@ -23,7 +26,8 @@ final class ServedRule extends Served {
   private final Supplier<Aggregator> builder;
   private final Aggregator rule;
   private KnownDefence known;
-  private Optional<float[]> latest = Optional.empty();
+  private final OwnRows aggregate = new OwnRows();
+  private Optional<Row> latest = Optional.empty();
 
   ServedRule(String spec, RuleContext context) {
     String last = PluginSpec.parse(spec.strip().replaceAll("(?s).*\\s", "")).name();
@@ -43,12 +47,16 @@ final class ServedRule extends Served {
     latest = Optional.empty();
     Proposals proposals = received.read(python, step, 1);
     step++;
-    float[] out = received.results()[0];
-    rule.aggregate(proposals, out);
+    Row out = received.results()[0];
+    if (out.space().isHeap()) {
+      rule.aggregate(proposals, out.values());
+    } else {
+      // An attack may ask for it after this call
+      out = aggregate.get(0, out);
+      RuleCalls.aggregate(rule, proposals, out);
+    }
     latest = Optional.of(out);
-    python.writeText(PythonConnection.OK);
-    python.writeList(proposals.excludedWorkers());
-    python.writeRows(out);
+    ReceivedRows.answer(python, proposals.excludedWorkers(), out);
   }
 
   /** Lets an attack try rows of these layers, which changes no memory of the rule. */

@@ -246,7 +246,7 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
       ClientRound round = new ClientRound(moment().step, steps, moment().localRate);
       lanes
           .computeIfAbsent(experiment.batchSize(), run().replica::lane)
-          .clientDelta(moment().parameters, examples, round, draws, out, new float[0]);
+          .clientDelta(moment().parameters, examples, round, draws, Row.of(out), new float[0]);
       return;
     }
     if (steps == 0) {

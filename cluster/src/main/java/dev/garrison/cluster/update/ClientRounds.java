@@ -1,5 +1,6 @@
 package dev.garrison.cluster.update;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.data.statistics.Draws;
@@ -16,12 +17,16 @@ public record ClientRounds(Dataset train, int[] shard, Seed draws) {
 
   /** Writes the model delta to the request's row, and returns the client's loss. */
   public float train(GradientRequest request, ClientRound round) {
+    return train(request, round, Row.of(request.row()));
+  }
+
+  /** The same for a row of any space, in place of the request's. */
+  public float train(GradientRequest request, ClientRound round, Row out) {
     Seed seed = draws.derive("step", request.number());
     Batch examples = request.poison(examples(seed));
     return request
         .lane()
-        .clientDelta(
-            request.parameters(), examples, round, seed, request.row(), request.averages());
+        .clientDelta(request.parameters(), examples, round, seed, out, request.averages());
   }
 
   /** Returns all examples in a random order, since an attack may poison the first ones. */

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.device;
 
+import dev.garrison.aggregators.space.Device;
 import dev.garrison.aggregators.space.DeviceSpace;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.UserException;
@@ -48,6 +49,11 @@ public final class Spaces {
     return new DeviceSpace<>(
         new TensorFlowDevice(options.sessionConfig(), isGpu, compiles),
         LogManager.getLogger(Spaces.class)::info);
+  }
+
+  /** Returns a new space on a device of another library. */
+  public static RowSpace on(Device<?> device) {
+    return new DeviceSpace<>(device, LogManager.getLogger(Spaces.class)::info);
   }
 
   /** Returns a space with its type, if it is on one of TensorFlow's devices. */

@@ -2,6 +2,7 @@ package dev.garrison.experiments.python;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.python.PythonCaller;
+import dev.garrison.aggregators.python.PythonDevice;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
@@ -30,7 +31,8 @@ record PythonModel(
     boolean drawsWeights,
     boolean hasClient,
     boolean hasOwnScores,
-    Map<String, String> codeHashes)
+    Map<String, String> codeHashes,
+    Optional<PythonDevice> device)
     implements Model, ComputedInPython {
   @Override
   public Optional<float[]> drawWeights(Seed seed, int dimension) {

@@ -7,6 +7,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.aggregators.python.PythonDevice;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
@@ -62,9 +64,17 @@ record PythonTask(
     boolean hasClient = python.readInt() != 0;
     boolean hasOwnScores = python.readInt() != 0;
     Map<String, String> code = readCodeHashes(python);
+    Optional<PythonDevice> device = readDevice(python);
     PythonModel model =
         new PythonModel(
-            tensors(file), hasOutputs, usesRoundStart, drawsWeights, hasClient, hasOwnScores, code);
+            tensors(file),
+            hasOutputs,
+            usesRoundStart,
+            drawsWeights,
+            hasClient,
+            hasOwnScores,
+            code,
+            device);
     python.writeText("layout");
     for (List<Weight> part : List.of(model.weights(shape), model.state(shape))) {
       python.writeInts(part.size());
@@ -90,6 +100,18 @@ record PythonTask(
       hashes.put(python.readText(), python.readText());
     }
     return hashes.buildOrThrow();
+  }
+
+  private static Optional<PythonDevice> readDevice(PythonConnection python) throws IOException {
+    boolean keepsRows = python.readInt() != 0;
+    long bytes = python.readLong();
+    if (!keepsRows) {
+      return Optional.empty();
+    }
+    PythonCaller caller = PythonCaller.current();
+    caller.openSpare();
+    OptionalLong memory = bytes > 0 ? OptionalLong.of(bytes) : OptionalLong.empty();
+    return Optional.of(new PythonDevice(() -> caller, memory));
   }
 
   private static NamedTensors tensors(String file) {

@@ -4,6 +4,7 @@ import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.update.LocalMomentum;
 import dev.garrison.core.Batch;
@@ -151,7 +152,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
     if (hasClient) {
       ClientRound round = new ClientRound(now, work.steps(), work.rate());
       return lane.clientDelta(
-          start, batch, round, draws.derive("step", now), gradient, new float[0]);
+          start, batch, round, draws.derive("step", now), Row.of(gradient), new float[0]);
     }
     model = model.length == 0 ? new float[gradient.length] : model;
     start.copyTo(model);

@@ -4,7 +4,6 @@ import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Float32;
-import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
@@ -49,8 +48,7 @@ final class RowPlacement {
       return Optional.of("audits");
     } else if (!settings.batches().isEmpty() || !settings.code().isEmpty()) {
       return Optional.of("--assignment");
-    } else if (ComputedInPython.hasClient(parts.experiment().model())) {
-      return Optional.of("the program's own client");
+
     } else if (!plan.update().worksOnRows()) {
       return Optional.of("the workers' stages");
     }
