@@ -258,6 +258,13 @@
       </dependency>
       <dependency>
         <groupId>dev.garrison</groupId>
+        <artifactId>garrison-attacks</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
         <artifactId>garrison-experiments</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

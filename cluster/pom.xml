@@ -80,6 +80,11 @@
     </dependency>
     <dependency>
       <groupId>dev.garrison</groupId>
+      <artifactId>garrison-attacks</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
       <artifactId>garrison-experiments</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -17,7 +17,6 @@ import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.marks.Internal;
 import dev.garrison.core.state.State;
 import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Experiment;
@@ -146,7 +145,6 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
    *
    * @param parallelism number of threads that read batches
    */
-  @Internal
   public static InProcessPool onDevice(
       PluginRegistry registry,
       Experiment experiment,
@@ -213,7 +211,6 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
    * Computes a step's gradients in one call from now on, where the model prefers that. Not for a
    * run with audits, which compare bits. Shared batches and a step's deadline rule it out too.
    */
-  @Internal
   public void allowJointGradients() {
     if (batches.isEmpty() && slots.isOneMachine() && timeout.equals(FixedTimeout.none())) {
       joint = joint.or(joining);

@@ -3,7 +3,6 @@ package dev.garrison.experiments;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
-import dev.garrison.core.marks.Internal;
 
 /**
  * One of the gradients that {@link GradientComputer#gradients} computes, and its buffers.
@@ -14,7 +13,6 @@ import dev.garrison.core.marks.Internal;
  * @param out gets the gradient, length d; an empty array if only the loss is wanted
  * @param statistics gets the batch's part in the running averages; of length 0 if not wanted
  */
-@Internal
 @SuppressWarnings("ArrayRecordComponent") // Buffers, which are never compared
 public record BatchGradient(Batch batch, float[] offsets, Seed seed, Row out, float[] statistics) {
   /** Wraps an array for the gradient. */

@@ -232,12 +232,13 @@ class ArchitectureTest {
             "dev.garrison.cluster..",
             "dev.garrison.sites..",
             "dev.garrison.experiments.datasets..",
+            "dev.garrison.experiments.device..",
             "dev.garrison.experiments.imported..",
             "dev.garrison.experiments.tuning..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.google.protobuf..")
-        .because("the cluster has messages of its own, TFRecords and SavedModels have TensorFlow's")
+        .because("the cluster has messages of its own; TFRecords and graphs have TensorFlow's")
         .check(CLASSES);
   }
 

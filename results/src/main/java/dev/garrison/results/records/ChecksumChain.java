@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import dev.garrison.aggregators.space.RowSpace;
-import dev.garrison.core.marks.Internal;
 import dev.garrison.experiments.Parameters;
 import java.util.zip.CRC32C;
 
@@ -29,13 +28,11 @@ public final class ChecksumChain {
   }
 
   /** The same for a run whose rows lie in a space. */
-  @Internal
   public String next(Parameters parameters, RowSpace space) {
     return space.isHeap() ? next(parameters) : link(DigitSums.of(parameters.row(space)));
   }
 
   /** Returns whether these parameters give a checksum at the next step, in either kind of space. */
-  @Internal
   public boolean leadsTo(String checksum, Parameters parameters) {
     return checksum.equals(following(crc(parameters)))
         || checksum.equals(following(DigitSums.of(parameters.row(RowSpace.heap()))));
