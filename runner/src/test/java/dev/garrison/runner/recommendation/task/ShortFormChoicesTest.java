@@ -104,6 +104,22 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  void periodsWithOtherLevelsDoNotShrinkAUsefulModel() throws IOException {
+    // Each of the five folds is one period, and the test rows have the mean of their levels
+    int[] levels = {5, -5, 5, -5, 5, 1};
+    write(
+        "time,x,y",
+        300,
+        k -> {
+          double x = random.nextDouble(4);
+          return k * 0.25 + "," + x + "," + (x + levels[Math.min(5, k / 48)]);
+        });
+    Outcome outcome = train();
+    assertHas(command(outcome), "split:latest", "--model linear-regression");
+    assertTrue(outcome.result("r2") > 0.8, outcome.out());
+  }
+
+  @Test
   void aCountBecomesARegression() throws IOException {
     write("x,y", 400, k -> k % 14 + "," + (k % 14 + random.nextInt(5)));
     Outcome outcome = train();
