@@ -1,6 +1,7 @@
 package dev.garrison.data.parquet;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -141,6 +142,11 @@ public final class ParquetTable implements AutoCloseable {
   /** The first file's columns, and then those of the partitions. */
   public ImmutableMap<String, ColumnType> columns() {
     return ImmutableMap.copyOf(columns);
+  }
+
+  /** Returns the name of one of the {@link #columns}. */
+  public String name(int position) {
+    return Iterables.get(columns.keySet(), position);
   }
 
   /** For each column that all files store as floats, or all as longs, whether it is the latter. */

@@ -33,7 +33,10 @@ public final class KeptColumns implements AutoCloseable {
     positions.forEach(file::checkFlat);
     label = isEmpty() ? Optional.empty() : names.find(schema.label().name());
     undecoded =
-        isEmpty() ? Optional.empty() : file.parquet().map(rows -> rows.undecoded(positions));
+        isEmpty()
+            ? Optional.empty()
+            : file.parquet()
+                .map(table -> table.undecoded(positions.stream().map(table::name).toList()));
   }
 
   public boolean isEmpty() {
@@ -50,7 +53,7 @@ public final class KeptColumns implements AutoCloseable {
       return KeptColumn.ofText(name);
     }
     ParquetTable table = undecoded.get();
-    String storedName = table.columns().keySet().asList().get(position);
+    String storedName = table.name(position);
     OutputColumn.Type type =
         Optional.ofNullable(table.plainNumbers().get(storedName))
             .map(whole -> whole ? OutputColumn.Type.LONG : OutputColumn.Type.DOUBLE)

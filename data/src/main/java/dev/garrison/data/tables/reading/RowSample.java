@@ -128,6 +128,7 @@ public final class RowSample {
         k -> Optional.ofNullable(kinds.get(k)),
         first::isNested,
         first.separator(),
-        () -> {});
+        () -> {},
+        Optional.empty());
   }
 }

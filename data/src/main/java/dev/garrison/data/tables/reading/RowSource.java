@@ -1,5 +1,6 @@
 package dev.garrison.data.tables.reading;
 
+import dev.garrison.data.parquet.ParquetTable;
 import java.util.Optional;
 
 /** One pass over the rows of a table in some {@link FileFormat}. One thread. */
@@ -25,9 +26,9 @@ public interface RowSource extends AutoCloseable {
     return false;
   }
 
-  /** The number of rows if it is known beforehand, and otherwise 0. */
-  default long statedRows() {
-    return 0;
+  /** The table that the rows come from, if it is stored as Parquet. */
+  default Optional<ParquetTable> parquet() {
+    return Optional.empty();
   }
 
   /** What stands between cells, as a hint at the decimal mark of numbers that are text. */

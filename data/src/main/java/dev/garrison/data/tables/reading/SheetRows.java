@@ -9,7 +9,6 @@ import dev.garrison.data.workbooks.UncomputedFormulas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +23,9 @@ final class SheetRows implements RowSource {
   /** The rows that decide the width. The header is among them. */
   private static final int FIRST_ROWS = 200;
 
-  private record Line(long number, List<Object> values) {}
-
   private final ReadableWorkbook workbook;
   private final Notes notes;
-  private final Iterator<Line> lines;
+  private final Iterator<Row> lines;
   private final int width;
   private final boolean ragged;
   private final MergedCells merged;
@@ -53,14 +50,14 @@ final class SheetRows implements RowSource {
     fillsMerged = privately || given.fillsMerged();
     formulas = Optional.of(new UncomputedFormulas()).filter(all -> markup.awaitsCalculation());
     SheetCells cells = new SheetCells(notes);
-    Iterator<Line> all =
+    Iterator<Row> all =
         sheet
             .openStream()
             .map(row -> line(row, cells))
-            .filter(line -> line.number() > given.skipLines() && !line.values().isEmpty())
+            .filter(line -> line.line() > given.skipLines() && line.width() > 0)
             .iterator();
-    List<Line> first = ImmutableList.copyOf(Iterators.limit(all, FIRST_ROWS));
-    width = first.stream().mapToInt(line -> line.values().size()).max().orElse(0);
+    List<Row> first = ImmutableList.copyOf(Iterators.limit(all, FIRST_ROWS));
+    width = first.stream().mapToInt(Row::width).max().orElse(0);
     lines = Iterators.concat(first.iterator(), all);
   }
 
@@ -89,7 +86,7 @@ final class SheetRows implements RowSource {
     }
   }
 
-  private Line line(org.dhatim.fastexcel.reader.Row row, SheetCells cells) {
+  private Row line(org.dhatim.fastexcel.reader.Row row, SheetCells cells) {
     // A file need not number its rows
     number = Math.max(number + 1, row.getRowNum());
     Object[] values = cells.of(row);
@@ -105,7 +102,7 @@ final class SheetRows implements RowSource {
           "merged cells give their value only to their first row, so cells like %s count as missing; unmerge them and fill in each row",
           merged.filledIn(number, values));
     }
-    return new Line(number, Arrays.asList(fillsMerged ? filled : values));
+    return new Row(number, new StoredCells(fillsMerged ? filled : values));
   }
 
   @Override
@@ -118,17 +115,17 @@ final class SheetRows implements RowSource {
             .ifPresent(this::warnOfUncomputed);
         return null;
       }
-      Line line = lines.next();
+      Row line = lines.next();
       if (ragged) {
-        return new Row(line.number(), new StoredCells(line.values().toArray()));
+        return line;
       }
-      if (line.values().size() > width && !warnedOfWidth) {
+      if (line.width() > width && !warnedOfWidth) {
         warnedOfWidth = true;
         notes.warn(
             "cells to the right of the table, as in line %d, are left out; if they are data, give their column a name",
-            line.number());
+            line.line());
       }
-      return new Row(line.number(), new StoredCells(Arrays.copyOf(line.values().toArray(), width)));
+      return new Row(line.line(), ((StoredCells) line.cells()).resized(width));
     } catch (RuntimeException e) {
       throw WorkbookFormat.refusal(e, notes);
     }

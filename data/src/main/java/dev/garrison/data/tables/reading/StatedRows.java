@@ -1,5 +1,6 @@
 package dev.garrison.data.tables.reading;
 
+import dev.garrison.data.parquet.ParquetTable;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -12,7 +13,8 @@ record StatedRows(
     IntFunction<Optional<Kind>> kinds,
     IntPredicate nested,
     char separator,
-    Runnable closer)
+    Runnable closer,
+    Optional<ParquetTable> parquet)
     implements RowSource {
   @Override
   public Row next() {

@@ -7,6 +7,7 @@ import dev.garrison.core.text.Phrases;
 import dev.garrison.data.cells.RowNames;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.parquet.ParquetTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -192,11 +193,11 @@ public final class TableFile implements AutoCloseable {
 
   /** The number of examples if the file states it, and otherwise 0. */
   public long statedRows() {
-    return records.statedRows();
+    return parquet().map(ParquetTable::rows).orElse(0L);
   }
 
-  Optional<ParquetRows> parquet() {
-    return records instanceof ParquetRows rows ? Optional.of(rows) : Optional.empty();
+  Optional<ParquetTable> parquet() {
+    return records.parquet();
   }
 
   boolean isText() {
@@ -204,7 +205,7 @@ public final class TableFile implements AutoCloseable {
   }
 
   public boolean isDuration(int position) {
-    return parquet().filter(rows -> rows.isDuration(position)).isPresent();
+    return parquet().filter(table -> table.isDuration(table.name(position))).isPresent();
   }
 
   public boolean isNested(int position) {

@@ -1,6 +1,7 @@
 package dev.garrison.data.tables.reading;
 
 import dev.garrison.data.parquet.ColumnType;
+import dev.garrison.data.parquet.ParquetTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,8 +15,8 @@ import java.util.function.Supplier;
  */
 public record TypedRows(
     String name, List<String> columns, List<ColumnType> types, Supplier<Object[]> cells) {
-  static Optional<Kind> kindOf(ColumnType type) {
-    return switch (type) {
+  private Optional<Kind> kind(int position) {
+    return switch (types.get(position)) {
       case NUMBER -> Optional.of(Kind.NUMBER);
       case DATE -> Optional.of(Kind.DATE);
       case TEXT -> Optional.of(Kind.CATEGORY);
@@ -25,6 +26,11 @@ public record TypedRows(
 
   /** Begins the pass over the rows, which runs an action when it is closed. */
   public RowSource source(Runnable closer) {
+    return source(closer, Optional.empty());
+  }
+
+  /** The rows get the line numbers that they would have in a CSV export. */
+  RowSource source(Runnable closer, Optional<ParquetTable> parquet) {
     AtomicLong line = new AtomicLong(1);
     Supplier<Row> rows =
         () -> {
@@ -32,6 +38,7 @@ public record TypedRows(
           return values == null ? null : new Row(line.incrementAndGet(), new StoredCells(values));
         };
     Row header = new Row(1, columns.stream().map(Words::tidy).toList());
-    return new StatedRows(header, rows, k -> kindOf(types.get(k)), k -> false, ',', closer);
+    return new StatedRows(
+        header, rows, this::kind, k -> types.get(k) == ColumnType.NESTED, ',', closer, parquet);
   }
 }
