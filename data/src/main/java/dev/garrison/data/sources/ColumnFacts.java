@@ -2,7 +2,6 @@ package dev.garrison.data.sources;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.collect.Multisets;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.statistics.Medians;
@@ -111,9 +110,7 @@ final class ColumnFacts {
   }
 
   private static Multiset<Double> present(double[] own) {
-    return finite(own)
-        .boxed()
-        .collect(Multisets.toMultiset(value -> value, value -> 1, HashMultiset::create));
+    return HashMultiset.create(finite(own).boxed().toList());
   }
 
   private static long modeCount(double[] own) {

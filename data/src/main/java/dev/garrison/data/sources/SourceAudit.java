@@ -23,8 +23,11 @@ import java.util.stream.Stream;
  * Judges the sources of training rows in memory. It alternates between predicting each source's
  * labels from the trusted others, and choosing whom to trust, and then checks each suspicion.
  * Immutable.
+ *
+ * @param findings one for each source, by its number
+ * @param misleading the sources that only differ, but in a way that would mislead a pooled fit
  */
-public final class SourceAudit {
+public record SourceAudit(List<SourceFinding> findings, Set<Integer> misleading) {
   /** In the first fit, every source with this many rows has the same weight. */
   private static final int EQUAL_WEIGHT = 30;
 
@@ -33,16 +36,6 @@ public final class SourceAudit {
   /** The packing, the short form and the report all ask about the same rows. */
   private static final LoadingCache<Dataset, SourceAudit> CACHE =
       CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(SourceAudit::compute));
-
-  private final List<SourceFinding> findings;
-
-  /** The numbers of the sources that only differ, but in a way that would mislead a pooled fit. */
-  private final Set<Integer> misleading;
-
-  private SourceAudit(List<SourceFinding> findings, Set<Integer> misleading) {
-    this.findings = List.copyOf(findings);
-    this.misleading = misleading;
-  }
 
   private static SourceAudit compute(Dataset train) {
     return PackedSources.of(train)
@@ -80,7 +73,7 @@ public final class SourceAudit {
         SourceChecks checks = new SourceChecks(data, rows, numbers, model, judge, trusted);
         List<SourceFinding> checked =
             judge.findings(checks::about, source -> latest.get(source).isFaulty());
-        return new SourceAudit(checked, misleading(checked, judge));
+        return new SourceAudit(List.copyOf(checked), misleading(checked, judge));
       }
     }
   }
@@ -147,19 +140,9 @@ public final class SourceAudit {
     return findings.get(source).setApart();
   }
 
-  /** Returns whether a source is no suspect, but gives usual inputs labels of another size. */
-  boolean misleadsTrials(int source) {
-    return misleading.contains(source);
-  }
-
   /** Selects the sources of the suspects' worker, by the checked findings or by the screening. */
   public IntPredicate sharingAWorker(boolean checked) {
     return checked ? this::isSuspect : this::isSetApart;
-  }
-
-  /** Returns a finding for each source, by its number. */
-  public List<SourceFinding> findings() {
-    return findings;
   }
 
   /** Returns the names of the sources that look faulty. */

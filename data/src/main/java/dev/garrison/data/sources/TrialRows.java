@@ -32,7 +32,7 @@ public final class TrialRows {
     SourceAudit audit = SourceAudit.of(train);
     long[] sizes = sources.sizes();
     IntPredicate leftOut =
-        source -> audit.isSuspect(source) || (!knowsSource && audit.misleadsTrials(source));
+        source -> audit.isSuspect(source) || (!knowsSource && audit.misleading().contains(source));
     Arrays.setAll(sizes, source -> leftOut.test(source) ? 0 : sizes[source]);
     int[][] groups = sources.rowsByGroup(SourcePacking.bySize(sizes, MAX_GROUPS), MAX_GROUPS);
     double usualSize =

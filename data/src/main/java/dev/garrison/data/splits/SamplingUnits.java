@@ -9,14 +9,10 @@ import java.util.random.RandomGenerator;
 /**
  * What a private gradient samples: single examples, or groups of which one example each is used.
  * There may be none. Immutable, any thread.
+ *
+ * @param units the examples of each; must not be modified
  */
-public final class SamplingUnits {
-  /** The examples of each unit. */
-  private final List<int[]> units;
-
-  private SamplingUnits(List<int[]> units) {
-    this.units = units;
-  }
+public record SamplingUnits(List<int[]> units) {
 
   /** Each of these examples by itself. */
   public static SamplingUnits ofRows(int[] examples) {

@@ -75,7 +75,7 @@ public final class Summarizer {
       placeholders.putAll(
           field.name(), Sets.filter(counts.elementSet(), value -> counts.count(value) >= minCount));
     }
-    return new TableSummary(
+    return TableSummary.of(
         rows.size(),
         minCount,
         columns,

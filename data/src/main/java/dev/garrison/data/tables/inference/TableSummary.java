@@ -15,7 +15,6 @@ import dev.garrison.core.text.UserJson;
 import dev.garrison.data.cells.DurationUnit;
 import dev.garrison.data.tables.reading.ColumnNames;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,37 +23,41 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A table's counts, moments and frequent categories, which a site hands over. Immutable. */
-public final class TableSummary {
-
-  private final int rows;
-  private final int minCount;
-  private final Map<String, ColumnSummary> columns = new LinkedHashMap<>();
-  private final ColumnSummary label;
-  private final Optional<ImmutableList<String>> missingValues;
-
-  /** The values that stood for a missing one, by the names of their columns. */
-  private final ImmutableMap<String, ImmutableList<Double>> placeholders;
-
-  TableSummary(
+/**
+ * A table's counts, moments and frequent categories, which a site hands over.
+ *
+ * @param columns the inputs by their keys, in the file's order
+ * @param placeholders the values that stood for a missing one, by the names of their columns
+ */
+public record TableSummary(
+    int rows,
+    int minCount,
+    Map<String, ColumnSummary> columns,
+    ColumnSummary label,
+    Optional<ImmutableList<String>> missingValues,
+    Map<String, ImmutableList<Double>> placeholders) {
+  static TableSummary of(
       int rows,
       int minCount,
       List<ColumnSummary> columns,
       ColumnSummary label,
       Optional<ImmutableList<String>> missingValues,
       Map<String, ImmutableList<Double>> placeholders) {
-    this.placeholders = ImmutableMap.copyOf(placeholders);
-    this.rows = rows;
-    this.minCount = minCount;
-    this.label = label;
-    this.missingValues = missingValues;
+    Map<String, ColumnSummary> byKey = new LinkedHashMap<>();
     for (ColumnSummary column : columns) {
-      if (this.columns.put(column.key(), column) != null || column.key().equals(label.key())) {
+      if (byKey.put(column.key(), column) != null || column.key().equals(label.key())) {
         throw new UserException(
             "the column %s occurs twice, perhaps in another letter case; rename one"
                 .formatted(Escape.quoted(column.name())));
       }
     }
+    return new TableSummary(
+        rows,
+        minCount,
+        ImmutableMap.copyOf(byKey),
+        label,
+        missingValues,
+        ImmutableMap.copyOf(placeholders));
   }
 
   /**
@@ -73,7 +76,7 @@ public final class TableSummary {
         "placeholders",
         "columns",
         "label");
-    return new TableSummary(
+    return of(
         ColumnSummary.count(json.get("rows")),
         ColumnSummary.count(json.get("min-count")),
         json.get("columns").items().stream().map(ColumnSummary::read).toList(),
@@ -132,13 +135,7 @@ public final class TableSummary {
 
   private TableSummary converted(UnaryOperator<ColumnSummary> convert) {
     List<ColumnSummary> inputs = columns.values().stream().map(convert).toList();
-    return new TableSummary(
-        rows, minCount, inputs, convert.apply(label), missingValues, placeholders);
-  }
-
-  /** The inputs by their keys, in the file's order. */
-  Map<String, ColumnSummary> columns() {
-    return Collections.unmodifiableMap(columns);
+    return of(rows, minCount, inputs, convert.apply(label), missingValues, placeholders);
   }
 
   /** Returns the placeholders of a column, which may be named in another letter case. */
@@ -147,13 +144,5 @@ public final class TableSummary {
         .filter(own -> ColumnNames.key(own.getKey()).equals(ColumnNames.key(column)))
         .flatMap(own -> own.getValue().stream())
         .distinct();
-  }
-
-  ColumnSummary label() {
-    return label;
-  }
-
-  Optional<ImmutableList<String>> missingValues() {
-    return missingValues;
   }
 }
