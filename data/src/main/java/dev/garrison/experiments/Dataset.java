@@ -74,7 +74,13 @@ public interface Dataset {
    * @param plan read from the stream alone, by the threads that use it
    */
   default BatchStream stream(BatchPlan plan) {
-    return new DirectStream(this, plan);
+    return (number, batch) -> {
+      int[] indices = new int[batch.size()];
+      plan.examples(number, indices);
+      for (int slot = 0; slot < indices.length; slot++) {
+        read(indices[slot], batch, slot);
+      }
+    };
   }
 
   /**

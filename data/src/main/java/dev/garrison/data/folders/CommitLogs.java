@@ -92,11 +92,7 @@ public final class CommitLogs {
   /** Returns the log of a table at or below the root, if it proves all its files to be current. */
   private static DeltaLog checkWholeTable(
       Path root, Path table, List<Path> files, Consumer<String> warnings) throws IOException {
-    String subject =
-        table.equals(root)
-            ? "is a Delta Lake, Hudi or Iceberg table"
-            : "holds the Delta Lake, Hudi or Iceberg table "
-                + Escape.excerpt(root.relativize(table).toString());
+    String subject = subject(root, table, "Delta Lake, Hudi or Iceberg");
     if (!Files.isDirectory(table.resolve(DeltaLog.FOLDER))) {
       boolean deleted =
           isIceberg(table)
@@ -104,12 +100,13 @@ public final class CommitLogs {
               : DeletionEvidence.inHudi(table, files);
       throw deleted ? new UserException(subject + ", " + EXPORT) : unproven(subject, UNREAD_LISTS);
     }
+    String delta = subject(root, table, "Delta Lake");
     DeltaLog log = new DeltaLog(table);
     List<Path> relative = Lists.transform(files, table::relativize);
     if (log.unsupported().isPresent()) {
       throw new UserException(
           "%s that needs %s, which Garrison lacks; export it as plain Parquet"
-              .formatted(deltaSubject(root, table), log.unsupported().get()));
+              .formatted(delta, log.unsupported().get()));
     } else if (log.showsDeletedRows(relative)) {
       throw new UserException(subject + ", " + EXPORT);
     } else if (log.problem().isPresent()) {
@@ -122,17 +119,17 @@ public final class CommitLogs {
     Optional<String> difference =
         layout.fileDifference(relative, 0).or(() -> layout.columnDifference(relative));
     if (difference.isPresent()) {
-      throw unlike(deltaSubject(root, table), difference.get());
+      throw unlike(delta, difference.get());
     } else if (log.mapsColumns()) {
-      warnings.accept(deltaSubject(root, table) + ", " + MAPPED);
+      warnings.accept(delta + ", " + MAPPED);
     }
     return log;
   }
 
-  private static String deltaSubject(Path root, Path table) {
+  private static String subject(Path root, Path table, String kind) {
     return table.equals(root)
-        ? "is a Delta Lake table"
-        : "holds the Delta Lake table " + Escape.excerpt(root.relativize(table).toString());
+        ? "is a " + kind + " table"
+        : "holds the " + kind + " table " + Escape.excerpt(root.relativize(table).toString());
   }
 
   private static UserException unlike(String subject, String difference) {

@@ -176,14 +176,11 @@ final class DeltaLayout {
 
   /** Describes the first column that a file has and the schema lacks, or the reverse. */
   Optional<String> columnDifference(List<Path> files) {
-    for (Path file : types.isEmpty() ? List.<Path>of() : files) {
-      Optional<String> difference =
-          storedColumns(file).flatMap(stored -> columnDifference(file, stored));
-      if (difference.isPresent()) {
-        return difference;
-      }
-    }
-    return Optional.empty();
+    return files.stream()
+        .filter(_ -> !types.isEmpty())
+        .flatMap(
+            file -> storedColumns(file).flatMap(stored -> columnDifference(file, stored)).stream())
+        .findFirst();
   }
 
   private Optional<String> columnDifference(Path file, List<String> stored) {

@@ -86,11 +86,17 @@ final class Series {
 
   /** The variogram: half the mean squared difference between values that are so far apart. */
   static double variogram(double[] values, int lag) {
+    return variogram(values, lag, IntStream.range(lag, values.length).toArray());
+  }
+
+  /** The same for the pairs that end in some rows. */
+  static double variogram(double[] values, int lag, int[] rows) {
     double sum = 0;
-    for (int k = lag; k < values.length; k++) {
-      sum += (values[k] - values[k - lag]) * (values[k] - values[k - lag]);
+    for (int row : rows) {
+      double step = values[row] - values[row - lag];
+      sum += step * step;
     }
-    return sum / (2 * (values.length - lag));
+    return sum / (2 * rows.length);
   }
 
   static long changes(double[] values) {

@@ -131,24 +131,14 @@ public final class StackedSeries {
         IntStream.range(1, size).filter(row -> !starts.get(row) && !boundaries.get(row)).toArray();
     int lead = 0;
     for (double[] ranks : columns) {
-      double neighbours = variogram(ranks, within);
+      double neighbours = Series.variogram(ranks, 1, within);
       double strangers = Series.variance(ranks);
       if (neighbours < SerialCorrelation.ALIKE * strangers) {
         // The geometric mean is as many times the one as it is a fraction of the other
-        boolean breaks = variogram(ranks, across) > Math.sqrt(neighbours * strangers);
+        boolean breaks = Series.variogram(ranks, 1, across) > Math.sqrt(neighbours * strangers);
         lead += breaks ? 1 : -1;
       }
     }
     return lead > 0;
-  }
-
-  /** Returns half the mean squared difference between these rows and their predecessors. */
-  private static double variogram(double[] values, int[] rows) {
-    double sum = 0;
-    for (int row : rows) {
-      double step = values[row] - values[row - 1];
-      sum += step * step;
-    }
-    return sum / (2 * rows.length);
   }
 }

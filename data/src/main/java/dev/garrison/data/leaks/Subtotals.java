@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -78,11 +79,7 @@ public final class Subtotals {
             : categories.stream().map(this::words).toList();
     List<Found> all = new ArrayList<>();
     for (RawColumn column : numbers) {
-      double[] values = new double[table.size()];
-      for (int row = 0; row < values.length; row++) {
-        double value = table.value(row, column);
-        values[row] = Double.isNaN(value) ? 0 : value;
-      }
+      double[] values = filled(column, 0).toArray();
       Stream.concat(
               Stream.of(
                   besideParts(values, true), besideParts(values, false), ifSums(values, named)),
@@ -187,12 +184,12 @@ public final class Subtotals {
 
   /** Each row's word. Missing cells have the number after the last. */
   private int[] words(RawColumn column) {
-    int[] words = new int[table.size()];
-    for (int row = 0; row < words.length; row++) {
-      double word = table.value(row, column);
-      words[row] = Double.isNaN(word) ? column.words().size() : (int) word;
-    }
-    return words;
+    return filled(column, column.words().size()).mapToInt(word -> (int) word).toArray();
+  }
+
+  private DoubleStream filled(RawColumn column, double fill) {
+    return table.rows().stream()
+        .mapToDouble(row -> Double.isNaN(row[column.index()]) ? fill : row[column.index()]);
   }
 
   /** A short cycle like 1, 2, 3 adds up too, but always to the same total. */

@@ -35,7 +35,7 @@ public record ColumnLine(String name, String kind, String inputs, String details
             "label",
             "",
             label instanceof Label.Value value
-                ? scaling(value.scaling())
+                ? scaling(value.scaling(), false)
                 : String.join(", ", ((Label.Classes) label).names())));
     table.ignored().forEach(name -> lines.add(new ColumnLine(name, "left out", "", "")));
     return lines;
@@ -44,35 +44,32 @@ public record ColumnLine(String name, String kind, String inputs, String details
   private static ColumnLine line(Column column) {
     String name = column.name();
     String width = Integer.toString(column.width());
-    if (ConstantColumns.includes(column)) {
-      return new ColumnLine(name, "left out", width, "constant; the model always gets 0");
-    } else if (column instanceof Column.SparseVector vector) {
-      return new ColumnLine(name, "vector", width, "of " + vector.size() + " elements");
-    } else if (column instanceof Column.Text) {
-      return new ColumnLine(name, "text", width, "hashed words");
-    } else if (column instanceof Column.Categorical words) {
-      return new ColumnLine(name, "category", width, String.join(", ", words.categories()));
-    }
-    Column.Numeric numeric = (Column.Numeric) column;
-    Scaling scaling = numeric.scaling();
-    boolean asDate =
-        numeric.date() && !scaling.equals(Scaling.NONE) && Math.abs(scaling.mean()) < CALENDAR;
-    return new ColumnLine(
-        column.name(),
-        numeric.date() ? "date" : "number",
-        "1",
-        asDate
-            ? "mean %s, deviation %s days"
-                .formatted(
-                    LocalDate.ofEpochDay((long) Math.floor(scaling.mean())),
-                    rounded(scaling.deviation()))
-            : scaling(scaling));
+    return switch (column) {
+      case Column.SparseVector vector ->
+          new ColumnLine(name, "vector", width, "of " + vector.size() + " elements");
+      case Column.Text _ -> new ColumnLine(name, "text", width, "hashed words");
+      case Column.Categorical words ->
+          new ColumnLine(name, "category", width, String.join(", ", words.categories()));
+      case Column.Numeric numeric when ConstantColumns.includes(numeric) ->
+          new ColumnLine(name, "left out", width, "constant; the model always gets 0");
+      case Column.Numeric numeric ->
+          new ColumnLine(
+              name,
+              numeric.date() ? "date" : "number",
+              width,
+              scaling(numeric.scaling(), numeric.date()));
+    };
   }
 
-  private static String scaling(Scaling scaling) {
-    return scaling.equals(Scaling.NONE)
-        ? "not scaled"
-        : "mean %s, deviation %s".formatted(rounded(scaling.mean()), rounded(scaling.deviation()));
+  private static String scaling(Scaling scaling, boolean date) {
+    if (scaling.equals(Scaling.NONE)) {
+      return "not scaled";
+    }
+    String deviation = rounded(scaling.deviation());
+    return date && Math.abs(scaling.mean()) < CALENDAR
+        ? "mean %s, deviation %s days"
+            .formatted(LocalDate.ofEpochDay((long) Math.floor(scaling.mean())), deviation)
+        : "mean %s, deviation %s".formatted(rounded(scaling.mean()), deviation);
   }
 
   private static String rounded(double value) {

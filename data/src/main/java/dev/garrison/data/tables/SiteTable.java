@@ -18,8 +18,6 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.Treatment;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -71,12 +69,8 @@ public final class SiteTable {
       }
       problem.ifPresent(LOG::warn);
       site.loader.misfits().warnOfUnscaled(request);
-      if (site.memory.isPresent()) {
-        site.memory.get().save();
-      }
+      site.memory.ifPresent(SplitMemory::save);
       return table;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     } finally {
       if (site.loader != null) {
         site.loader.log();

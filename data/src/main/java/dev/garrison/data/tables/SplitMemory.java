@@ -13,10 +13,10 @@ import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.StoredJson;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.TableRequest;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -100,7 +100,7 @@ final class SplitMemory {
   }
 
   /** Stores any new rows, in a file that only its owner can read. */
-  void save() throws IOException {
+  void save() {
     if (sides.size() == remembered) {
       return;
     }
@@ -111,6 +111,6 @@ final class SplitMemory {
             request.testShare(),
             request.dataSeed(),
             Base64.getEncoder().encodeToString(rows.array()));
-    Durable.writePrivate(file, JSON.text(stored).getBytes(UTF_8));
+    UncheckedIo.run(() -> Durable.writePrivate(file, JSON.text(stored).getBytes(UTF_8)));
   }
 }

@@ -64,14 +64,19 @@ public final class RowEncoder {
 
   /** Refuses a row with a value that would become infinite. It may end with its label. */
   public void check(Row row, double[] raw, Label label) throws Mistake {
-    Optional<String> overflow = raw.length > columns.length ? overflow(raw, label) : overflow(raw);
+    Optional<String> overflow = overflow(raw, label);
     if (overflow.isPresent()) {
       throw new Mistake(row, overflow::get);
     }
   }
 
-  /** Names a value that would become an infinite input. */
-  private Optional<String> overflow(double[] raw) {
+  /** Names a value that would become infinite. The row may end with its label. */
+  public Optional<String> overflow(double[] raw, Label label) {
+    if (raw.length > columns.length
+        && label instanceof Label.Value
+        && !Float.isFinite(target(raw, label))) {
+      return Optional.of(tooLarge(label.name(), raw[raw.length - 1]));
+    }
     for (int k = 0; k < columns.length; k++) {
       if (columns[k] instanceof Column.Numeric numeric
           && Float.isInfinite(numeric.scaling().apply(raw[k]))) {
@@ -79,14 +84,6 @@ public final class RowEncoder {
       }
     }
     return Optional.empty();
-  }
-
-  /** The same for a row that ends with its label. */
-  public Optional<String> overflow(double[] raw, Label label) {
-    double target = raw[raw.length - 1];
-    return label instanceof Label.Value value && !Float.isFinite(value.scaling().apply(target))
-        ? Optional.of(tooLarge(label.name(), target))
-        : overflow(raw);
   }
 
   public static String tooLarge(String column, double value) {

@@ -19,9 +19,9 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
 /** Finds what separates a file's cells. */
-final class Separators {
+public final class Separators {
   /** In the order of preference: a semicolon goes before a comma, which may be a decimal mark. */
-  static final ImmutableMap<String, Character> BY_NAME =
+  public static final ImmutableMap<String, Character> BY_NAME =
       ImmutableMap.of("tab", '\t', "semicolon", ';', "comma", ',', "pipe", '|', "space", ' ');
 
   /** How many rows are looked at. */

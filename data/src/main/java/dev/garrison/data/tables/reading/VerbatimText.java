@@ -1,7 +1,7 @@
 package dev.garrison.data.tables.reading;
 
 import com.google.common.base.CharMatcher;
-import java.util.AbstractList;
+import com.google.common.collect.ForwardingList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  */
 final class VerbatimText {
   /** A row's cells as they are read, of which some are written differently. */
-  static final class Cells extends AbstractList<String> {
+  static final class Cells extends ForwardingList<String> {
     private final List<String> tidy;
     private final List<String> verbatim;
 
@@ -31,13 +31,8 @@ final class VerbatimText {
     }
 
     @Override
-    public String get(int position) {
-      return tidy.get(position);
-    }
-
-    @Override
-    public int size() {
-      return tidy.size();
+    protected List<String> delegate() {
+      return tidy;
     }
   }
 
