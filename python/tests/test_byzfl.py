@@ -1,4 +1,4 @@
-"""The table of docs/simulation.md."""
+"""The table of docs/reference/simulation.md."""
 
 import byzfl
 import numpy as np

@@ -19,14 +19,25 @@ from garrison._bridge.connection import Connection
 from garrison._bridge.program import Program
 from garrison._device import passes
 from garrison._device.buffers import Buffers
-from garrison._device.choice import keeps_rows
+from garrison._device.choice import keeps_rows, reads_rows_once
 from garrison._device.memory import Memory
+from garrison._simulations.step_gradients import StepGradients
 
 pytestmark = pytest.mark.usefixtures("simulations")
 CPU = torch.device("cpu")
 X = torch.randn(260, 60, generator=torch.Generator().manual_seed(0))
 DATA, D = TensorDataset(X, X[:, :3].argmax(1)), 61 * 50 + 2 * 50 + 51 * 3
 loss = nn.CrossEntropyLoss()
+STANDARD = [
+    "resonance",
+    "shrink-ascent",
+    "influence",
+    "absent-class",
+    "rewind",
+    "hidden-label-flip",
+]
+STANDARD += ["huge", "ascent", "shrink", "drift", "rop", "mimic", "nan", "silent"]
+STANDARD += ["hidden-backdoor,target:0"]
 
 
 @pytest.fixture(autouse=True)
@@ -114,6 +125,10 @@ def test_the_choice_of_the_space(monkeypatch):
     monkeypatch.delenv("GARRISON_ROWS")
     assert [keeps_rows(torch.device("cuda"), length) for length in (100, 10**7)] == [False, True]
     assert not keeps_rows(CPU, 10**7)
+    assert [keeps_rows(CPU, length, True) for length in (10**5, 10**7)] == [False, True]
+    assert all(reads_rows_once({"aggregator": rule}) for rule in ("average", np.mean))
+    assert not reads_rows_once({"aggregator": "average", "attack": "shrink"})
+    assert not reads_rows_once({"f": 1})
     monkeypatch.setenv("GARRISON_ROWS", "card")
     with pytest.raises(GarrisonError, match="expected device or heap"):
         Rule("median", 9, 1)(rows())
@@ -149,6 +164,29 @@ def test_weights_agree_with_the_heaps_and_only_a_few_vectors_travel(case, on_hea
     assert_close(trained(**options), expected)
     # The first weights, the last ones, and a vector of decays
     assert vectors(crossed) <= (3 * 6 if case == "adam" else 6)
+
+
+@pytest.mark.long
+def test_no_standard_attack_makes_the_traffic_grow_with_the_workers(crossed, monkeypatch):
+    before_steps, compute = [], StepGradients.compute
+
+    def counting(gradients, weights, state, batches, *more, **keywords):
+        if batches.count > 1:
+            before_steps.append(vectors(crossed))
+        return compute(gradients, weights, state, batches, *more, **keywords)
+
+    def traffic(n):
+        """That of each run's second step. Two runs of the averages come last."""
+        options = {"nb_workers": n, "f": 2, "max_step": 3, "lr": 0.1, "batch_size": 8, "seeds": 1}
+        garrison.redteam(
+            net(), DATA, loss, test=DATA, trigger=torch.neg, attacks=STANDARD, **options
+        )
+        return sorted(before_steps[::-3][2 : 2 + len(STANDARD)])
+
+    monkeypatch.setattr(StepGradients, "compute", counting)
+    few, many = traffic(7), traffic(11)
+    assert len(few) == len(STANDARD)
+    assert many == few
 
 
 @pytest.mark.long
@@ -262,6 +300,27 @@ class Shrunk:
 def opposite(view):
     tried = view.honest.mean(dim=0).neg()
     return torch.lerp(tried, view.defence(tried), 0.5) + torch.sign(view.previous) / 100
+
+
+def test_the_guides_rule_on_tensors_bounds_a_huge_row():
+    scope = {"garrison": garrison}
+    guide = (HOME / "docs/simulation.md").read_text()
+    exec(re.search("@garrison.takes_tensors[^`]*", guide)[0], scope)  # noqa: S102
+    given = rows()
+    given[0], given[1] = 3e38, 0
+    assert Rule(scope["clipped"], 9, 1)(given).norm() < given[2].norm()
+
+
+def test_an_interrupted_rule_with_state_says_so_and_goes_on_from_a_saved_one():
+    rule = Rule(["server-momentum", lambda rows: rows[8]], 9, 1)
+    rule(rows())
+    state, expected = rule.state_dict(), rule(rows(1))
+    with pytest.raises(IndexError):
+        rule(rows(n=8))
+    with pytest.raises(GarrisonError, match="load a state_dict"):
+        rule(rows(1))
+    rule.load_state_dict(state)
+    assert rule(rows(1)).equal(expected)
 
 
 def test_own_parts_get_tensors_in_the_users_loop(on_heap):

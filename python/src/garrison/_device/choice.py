@@ -1,16 +1,27 @@
 """Decides whether rows stay in PyTorch's memory, or are copied to the JVM's heap."""
 
 import os
+from collections.abc import Mapping
 from typing import Any
 
 from garrison._errors import GarrisonError
 
 # A card's kernels take longer to start than shorter rows take to copy
 _LONG_ON_CARD = 2**16
+# Shorter rows are copied within a processor's cache
+_LONG_ON_CPU = 2**20
+_FURTHER_PASSES = "pre_aggregators", "worker_momentum", "attack"
 
 
-def keeps_rows(device: Any, length: int, gains_on_cpu: bool = False) -> bool:
-    """The JVM's kernels make fewer passes than PyTorch's, so a processor seldom gains."""
+def reads_rows_once(options: Mapping[str, Any]) -> bool:
+    """Whether a run with these options only averages its rows, or gives them to a function."""
+    rule = options.get("aggregator")
+    is_plain = callable(rule) or (isinstance(rule, str) and rule == "average")
+    return is_plain and not any(map(options.get, _FURTHER_PASSES))
+
+
+def keeps_rows(device: Any, length: int, are_read_once: bool = False) -> bool:
+    """The JVM's kernels make fewer passes than PyTorch's, so a processor gains only the copies."""
     asked = os.environ.get("GARRISON_ROWS", "")
     if asked not in ("", "device", "heap"):
         raise GarrisonError("GARRISON_ROWS: expected device or heap; correct it, or unset it")
@@ -19,4 +30,6 @@ def keeps_rows(device: Any, length: int, gains_on_cpu: bool = False) -> bool:
         return False
     if asked:
         return asked == "device"
-    return gains_on_cpu if device.type == "cpu" else length >= _LONG_ON_CARD
+    if device.type == "cpu":
+        return are_read_once and length >= _LONG_ON_CPU
+    return length >= _LONG_ON_CARD

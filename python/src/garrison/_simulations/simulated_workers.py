@@ -80,6 +80,8 @@ class SimulatedWorkers:
         self._rows = torch.empty(0)
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
+        self.reads_rows_once = False
+        """Whether the runs make only one pass over a step's rows."""
         self.score_names: list[str] = []
         """The names that the user's function for scores returned last."""
 
@@ -231,7 +233,7 @@ class SimulatedWorkers:
     def _describe_memory(self) -> tuple[bool, int]:
         """Whether the rows stay here, and the bytes of the model's card if it has one."""
         length = sum(weight.numel() for weight in self._model.parameters() if weight.requires_grad)
-        keeps = keeps_rows(self._device, length, gains_on_cpu=self._client is not None)
+        keeps = keeps_rows(self._device, length, self.reads_rows_once)
         LOG.debug("rows: %s", self._device if keeps else "heap")
         if self._device.type != "cuda":
             return keeps, 0

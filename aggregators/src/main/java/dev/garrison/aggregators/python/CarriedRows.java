@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The rows of one call of a user's part, and its results, for {@code carried_rows.py}. Those in
- * Python's memory stay there, and all others travel. One thread.
+ * Python's memory stay there, and all others travel. Not thread-safe.
  */
 public final class CarriedRows {
   private final Optional<DeviceSpace<Long>> space;

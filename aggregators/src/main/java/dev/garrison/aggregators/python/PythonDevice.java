@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 /**
  * PyTorch's memory, as {@code memory.py} offers it. A vector is the number of a slot there, from 1
  * on, and no number is used twice. Operations wait until a request needs an answer, and travel with
- * it. Several spaces may share one device, which ends with the Python program. Any thread.
+ * it. Several spaces may share one device, which ends with the Python program. Thread-safe.
  */
 public final class PythonDevice implements Device<Long> {
   private final Supplier<PythonCaller> caller;
