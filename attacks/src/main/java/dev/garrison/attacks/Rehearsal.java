@@ -4,7 +4,6 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.space.Row;
-import dev.garrison.core.marks.Internal;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.TreeMap;
@@ -32,7 +31,6 @@ public final class Rehearsal {
   }
 
   /** The same for rows of the honest rows' space. With wrapped arrays, the trial is on the heap. */
-  @Internal
   public Rehearsal(AdversaryView view, Row[] forged) {
     this.view = view;
     Proposals honest = view.honest();
