@@ -30,7 +30,7 @@ def net(device):
 def from_guide(name, **scope):
     guide = (HOME / "docs/simulation.md").read_text()
     scope |= {"torch": torch, "np": np, "loss": loss, "__name__": "__main__"}
-    exec(re.search(rf"^def {name}\(.*\n(    .*\n)+", guide, re.MULTILINE)[0], scope)  # noqa: S102
+    exec(re.search(rf"^def {name}\(.*\n(    .*\n)+", guide, re.MULTILINE)[0], scope)  # noqa: S102, RUF100
     return scope[name]
 
 

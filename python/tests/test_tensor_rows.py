@@ -305,7 +305,7 @@ def opposite(view):
 def test_the_guides_rule_on_tensors_bounds_a_huge_row():
     scope = {"garrison": garrison}
     guide = (HOME / "docs/simulation.md").read_text()
-    exec(re.search("@garrison.takes_tensors[^`]*", guide)[0], scope)  # noqa: S102
+    exec(re.search("@garrison.takes_tensors[^`]*", guide)[0], scope)  # noqa: S102, RUF100
     given = rows()
     given[0], given[1] = 3e38, 0
     assert Rule(scope["clipped"], 9, 1)(given).norm() < given[2].norm()

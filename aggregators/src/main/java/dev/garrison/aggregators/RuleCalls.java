@@ -80,11 +80,37 @@ public final class RuleCalls {
     } else if (rule instanceof Pipeline pipeline && !space.isHeap()) {
       pipeline.aggregate(proposals, out);
     } else if (rule instanceof RowRule inPlace && !space.isHeap()) {
-      space.reportingCopies(rule, () -> inPlace.aggregate(proposals, out));
+      space.reportingCopies(rule, () -> aggregateOnDevice(inPlace, proposals, out));
     } else {
       float[] result = new float[out.dimension()];
       space.reportingCopies(rule, () -> aggregate(rule, proposals, result));
       Row.of(result).copyTo(out);
+    }
+  }
+
+  /** As on the heap, a user's rule gets copies that it may change. On a device, they are free. */
+  private static void aggregateOnDevice(RowRule rule, Proposals proposals, Row out) {
+    if (PluginGuard.of(rule).isEmpty()) {
+      rule.aggregate(proposals, out);
+      return;
+    }
+    proposals.checkOutput(out);
+    RowSpace space = proposals.space();
+    Row[] copies = new Row[proposals.count()];
+    for (int i = 0; i < copies.length; i++) {
+      copies[i] = space.take(proposals.dimension());
+      proposals.handle(i).copyTo(copies[i]);
+    }
+    Row result = space.take(proposals.dimension());
+    try {
+      Proposals given = proposals.withHandles(copies).notingTo(new StepNotes());
+      rule.aggregate(given, result);
+      proposals.adoptNotes(given);
+      space.keepArrayWrites(result);
+      result.copyTo(out);
+    } finally {
+      Arrays.stream(copies).forEach(space::give);
+      space.give(result);
     }
   }
 
@@ -120,7 +146,7 @@ public final class RuleCalls {
   /** Calls {@link PreAggregator#apply}. */
   public static Proposals apply(PreAggregator stage, Proposals proposals) {
     Optional<PluginGuard> guard = PluginGuard.of(stage);
-    if (guard.isEmpty()) {
+    if (guard.isEmpty() || (stage instanceof RowPreAggregator && !proposals.space().isHeap())) {
       return stage.apply(proposals);
     }
     var call =

@@ -12,6 +12,7 @@ import dev.garrison.aggregators.RotationEquivariant;
 import dev.garrison.aggregators.RowRule;
 import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.checks.PluginCopies;
 import dev.garrison.core.checks.PluginGuard;
@@ -116,25 +117,25 @@ public final class KnownDefence implements RowRule {
     proposals.notingTo(NoteSink.NONE);
     try {
       if (copies.isPresent()) {
-        proposals.space().scoped(() -> run(use));
+        proposals.space().scoped(() -> run(proposals.space(), use));
       } else {
         // The defence itself keeps the rows that it takes
-        run(use);
+        run(proposals.space(), use);
       }
     } finally {
       proposals.notingTo(recording);
     }
   }
 
-  private void run(Consumer<Aggregator> use) {
+  private void run(RowSpace space, Consumer<Aggregator> use) {
     try (PluginCopies owner = new PluginCopies()) {
-      Aggregator tried = owner.build(this::forTrial);
+      Aggregator tried = owner.build(() -> forTrial(space));
       PluginGuard.trial(() -> use.accept(tried));
     }
   }
 
   /** A new object each time, since {@link Stateful#restore} is only defined before a first step. */
-  private Aggregator forTrial() {
+  private Aggregator forTrial(RowSpace space) {
     if (copies.isEmpty()) {
       return defence;
     }
@@ -145,7 +146,7 @@ public final class KnownDefence implements RowRule {
     Streams.forEachPair(
         Pipeline.statefulParts(defence).stream(),
         Pipeline.statefulParts(copy).stream(),
-        Pipeline::copyState);
+        (real, part) -> space.reportingCopies(real, () -> Pipeline.copyState(real, part)));
     return copy;
   }
 

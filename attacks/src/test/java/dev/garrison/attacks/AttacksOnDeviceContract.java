@@ -135,8 +135,11 @@ public abstract class AttacksOnDeviceContract {
     assertTrue(copied <= 1 + COHORT.f(), copied + " vectors");
     // The collector may free other tests' rows meanwhile, and separated rows take a few more
     assertTrue(alive.getLast() <= alive.get(3) + COHORT.f(), alive.toString());
-    assertEquals(List.of(), log);
-    Reference.reachabilityFence(onDevice);
+    try {
+      assertEquals(List.of(), log);
+    } finally {
+      Reference.reachabilityFence(onDevice);
+    }
   }
 
   static List<String> attacks() {

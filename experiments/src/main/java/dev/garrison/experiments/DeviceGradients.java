@@ -6,18 +6,9 @@ import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.device.DeviceTensor;
-import dev.garrison.experiments.device.GpuSettings;
 import dev.garrison.experiments.device.TensorFlowDevice;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 
 /**
  * Gradients on a device. Each is a call of its own, so its bits do not depend on the others. Since
@@ -65,7 +56,7 @@ final class DeviceGradients implements OffsetGradients {
     for (List<BatchGradient> group :
         Lists.partition(wanted, Math.clamp(GROUP_FLOATS / requestLength, 1, GROUP_SIZE))) {
       float[][] summaries =
-          space.reading(new Row[] {parameters.row(space)}, at -> onStreams(at.getFirst(), group));
+          space.reading(new Row[] {parameters.row(space)}, at -> compute(at.getFirst(), group));
       for (int k = 0; k < summaries.length; k++) {
         float[] statistics = group.get(k).statistics();
         System.arraycopy(summaries[k], 1, statistics, 0, statistics.length);
@@ -75,51 +66,10 @@ final class DeviceGradients implements OffsetGradients {
     return losses;
   }
 
-  private float[][] onStreams(DeviceTensor parameters, List<BatchGradient> group) {
-    if (GpuSettings.STREAMS == 1) {
-      return compute(0, parameters, group, (gradient, out) -> space.assign(List.of(gradient), out));
-    }
-    // A copy between streams waits for both, so all copies come before or after the launches
-    List<List<BatchGradient>> shares =
-        Lists.partition(group, Math.ceilDiv(group.size(), GpuSettings.STREAMS));
-    List<DeviceTensor> copies =
-        IntStream.range(0, shares.size())
-            .mapToObj(stream -> device.onStream(stream, parameters))
-            .toList();
-    Map<Row, DeviceTensor> gradients = new ConcurrentHashMap<>();
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      List<CompletableFuture<float[][]>> launched =
-          IntStream.range(0, shares.size())
-              .mapToObj(stream ->
-                  CompletableFuture.supplyAsync(
-                      () ->
-                          compute(
-                              stream,
-                              copies.get(stream),
-                              shares.get(stream),
-                              (gradient, out) -> gradients.put(out, gradient)),
-                      threads))
-              .toList();
-      float[][] summaries =
-          launched.stream().flatMap(share -> Arrays.stream(share.join())).toArray(float[][]::new);
-      gradients.forEach(
-          (out, gradient) -> space.assign(List.of(device.onStream(0, gradient)), out));
-      return summaries;
-    } finally {
-      copies.forEach(DeviceTensor::close);
-      gradients.values().forEach(DeviceTensor::close);
-    }
-  }
-
-  /** Hands each gradient over, and returns each loss with its statistics. */
-  private float[][] compute(
-      int stream,
-      DeviceTensor parameters,
-      List<BatchGradient> group,
-      BiConsumer<DeviceTensor, Row> assign) {
+  /** Writes each gradient to its row, and returns each loss with its statistics. */
+  private float[][] compute(DeviceTensor parameters, List<BatchGradient> group) {
     List<DeviceTensor> requests =
         device.upload(
-            stream,
             group.size(),
             requestLength,
             (request, k) -> GradientFunctions.write(group.get(k), request));
@@ -133,7 +83,7 @@ final class DeviceGradients implements OffsetGradients {
         List<DeviceTensor> results = functions.of(kind).call(List.of(parameters, requests.get(k)));
         summaries.add(results.getFirst());
         if (kind.hasGradient()) {
-          assign.accept(results.getLast(), wanted.out());
+          space.assign(List.of(results.getLast()), wanted.out());
         }
       }
       return device.download(summaries);

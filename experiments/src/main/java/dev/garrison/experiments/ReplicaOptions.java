@@ -51,7 +51,6 @@ public record ReplicaOptions(int workerThreads, boolean gpu, double l1, double l
       config
           .setAllowSoftPlacement(true)
           .setGpuOptions(GPUOptions.newBuilder().setAllowGrowth(true).setVisibleDeviceList("0"));
-      GpuSettings.divide(config);
     } else {
       // The optimizer gains nothing on processors (measured), and costs time at the first run.
       config

@@ -48,7 +48,7 @@ class ReferencePagesIT {
           + "|ntasks|array|wrap|archives|conf|class|master|deploy-mode|add-modules|create|file|set|entrypoint|logdir"
           + "|no-deps|reuse-values|retry|retry-connrefused|web|system|create-home|home-dir|now|for|timeout"
           + "|insecure|host|port|fleet-api-address|control-api-address|superlink|node-config|stream"
-          + "|jars|nproc-per-node|enable-native-access|sun-misc-unsafe-memory-access)";
+          + "|build-arg|jars|nproc-per-node|enable-native-access|sun-misc-unsafe-memory-access)";
 
   /** Scripts and options of earlier releases, whose successors the pages on upgrading name. */
   private static final String REMOVED =

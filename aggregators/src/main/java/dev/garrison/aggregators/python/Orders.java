@@ -13,6 +13,7 @@ import java.util.Map;
  * the slots that it fills, those that it reads, and its arguments. Any thread; only {@link #write}
  * waits.
  */
+@SuppressWarnings("EnumOrdinal") // Python of the same release lists the constants in this order
 final class Orders {
   /** What an order does. */
   enum Kind {

@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Sets;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -26,7 +25,7 @@ final class Contents<T> {
   }
 
   private final Device<T> device;
-  private final Map<Object, Content<T>> byRow = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Content<T>> byRow = new IdentityHashMap<>();
   private final Set<Content<T>> alive = Sets.newIdentityHashSet();
   private boolean closed;
 

@@ -114,8 +114,11 @@ public final class DeviceSpace<T> implements RowSpace, AutoCloseable {
   private void write(Content<T> content, Row out) {
     if (out instanceof DeviceRow own) {
       checkArgument(own.space() == this, "out: is another device's row, so call that row's space");
-      contents.put(own, content);
-      Reference.reachabilityFence(own);
+      try {
+        contents.put(own, content);
+      } finally {
+        Reference.reachabilityFence(own);
+      }
     } else {
       download(content, out.values());
     }
@@ -304,6 +307,22 @@ public final class DeviceSpace<T> implements RowSpace, AutoCloseable {
       ScopedValue.where(scope, taken).run(work);
     } finally {
       taken.forEach(this::give);
+    }
+  }
+
+  @Override
+  public void keepArrayWrites(Row row) {
+    Content<T> content = hold(row);
+    try {
+      float[] lent;
+      synchronized (content) {
+        lent = content.onHeap;
+      }
+      if (lent != null) {
+        copy(Row.of(lent), row);
+      }
+    } finally {
+      contents.release(content);
     }
   }
 

@@ -57,7 +57,7 @@ public final class Formula {
       var _ = result.numeric();
       checkArgument(!result.isScalar, "results: expected terms that depend on a row");
     }
-    Map<Term, Integer> places = new IdentityHashMap<>();
+    IdentityHashMap<Term, Integer> places = new IdentityHashMap<>();
     Map<Instruction, Integer> distinct = new HashMap<>();
     ImmutableList.Builder<Instruction> instructions = ImmutableList.builder();
     for (Term term :
@@ -127,8 +127,13 @@ public final class Formula {
 
   /** Refuses a call whose arguments do not fit. */
   void check(double[] values, Row[] in) {
-    checkArgument(values.length >= numbers, "numbers: expected %s, got %s", numbers, values.length);
-    checkArgument(in.length >= rows, "rows: expected %s, got %s", rows, in.length);
+    checkArgument(
+        values.length >= numbers,
+        "the formula reads %s numbers, but the call gives %s",
+        numbers,
+        values.length);
+    checkArgument(
+        in.length >= rows, "the formula reads %s rows, but the call gives %s", rows, in.length);
     Lengths.check(in);
   }
 
@@ -136,7 +141,7 @@ public final class Formula {
     check(values, in);
     checkArgument(
         out.length == results.length(),
-        "out: expected %s rows, got %s",
+        "the formula has %s results, but the call gives %s rows for them",
         results.length(),
         out.length);
     Lengths.check(in, out);

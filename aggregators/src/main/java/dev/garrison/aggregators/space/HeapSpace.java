@@ -171,6 +171,9 @@ enum HeapSpace implements RowSpace {
   }
 
   @Override
+  public void keepArrayWrites(Row row) {}
+
+  @Override
   public void reportingCopies(Object part, Runnable work) {
     work.run();
   }

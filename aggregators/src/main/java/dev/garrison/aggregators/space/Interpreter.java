@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.space;
 
 import dev.garrison.aggregators.space.Instruction.Operation;
-import dev.garrison.aggregators.space.Instruction.Type;
 import java.util.Arrays;
 import java.util.List;
 
@@ -29,9 +28,9 @@ final class Interpreter {
     for (int at = 0; at < floats.length; at++) {
       Instruction instruction = instructions.get(at);
       boolean wide =
-          instruction.type() == Type.CONDITION
+          instruction.type() == Instruction.Type.CONDITION
               ? isWide(instruction.operands().get(0))
-              : instruction.type() == Type.DOUBLE;
+              : instruction.type() == Instruction.Type.DOUBLE;
       if (wide) {
         doubles[at] = new double[STRIP];
       } else {

@@ -3,14 +3,13 @@ package dev.garrison.aggregators.space;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Numbered rows that a part writes at each step, in whichever space it is called. They hold zeros
  * at first, and start again if their length changes. One thread at a time.
  */
 public final class OwnRows {
-  private final Map<RowSpace, List<Row>> bySpace = new IdentityHashMap<>(2);
+  private final IdentityHashMap<RowSpace, List<Row>> bySpace = new IdentityHashMap<>(2);
 
   /** Returns the row with this number, in the space and of the length of another row. */
   public Row get(int number, Row like) {

@@ -93,6 +93,10 @@ public sealed interface RowSpace permits HeapSpace, DeviceSpace {
   @Internal
   void scoped(Runnable work);
 
+  /** Makes a row hold what a plugin may have written to its {@link Row#values}, as on the heap. */
+  @Internal
+  void keepArrayWrites(Row row);
+
   /** Runs a part of a run, and has the log say once if that copies rows from a device. */
   @Internal
   void reportingCopies(Object part, Runnable work);

@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.space.Instruction.Operation;
-import dev.garrison.aggregators.space.Instruction.Type;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,14 +15,14 @@ import java.util.stream.IntStream;
  */
 public final class Term {
   final Operation operation;
-  final Type type;
+  final Instruction.Type type;
   final ImmutableList<Term> operands;
   final double value;
 
   /** Whether it is the same at every coordinate. */
   final boolean isScalar;
 
-  private Term(Operation operation, Type type, double value, Term... operands) {
+  private Term(Operation operation, Instruction.Type type, double value, Term... operands) {
     this.operation = operation;
     this.type = type;
     this.value = value;
@@ -34,7 +33,7 @@ public final class Term {
   /** Returns the value of a call's row with this index. */
   public static Term row(int index) {
     checkArgument(index >= 0, "index: expected at least 0, got %s", index);
-    return new Term(Operation.ROW, Type.FLOAT, index);
+    return new Term(Operation.ROW, Instruction.Type.FLOAT, index);
   }
 
   /** Returns the values of a call's first rows. */
@@ -45,12 +44,12 @@ public final class Term {
   /** Returns a call's number with this index. Use it for whatever changes from call to call. */
   public static Term number(int index) {
     checkArgument(index >= 0, "index: expected at least 0, got %s", index);
-    return new Term(Operation.NUMBER, Type.DOUBLE, index);
+    return new Term(Operation.NUMBER, Instruction.Type.DOUBLE, index);
   }
 
   /** Returns a value that is a part of the formula. A device compiles each formula anew. */
   public static Term constant(double value) {
-    return new Term(Operation.CONSTANT, Type.DOUBLE, value);
+    return new Term(Operation.CONSTANT, Instruction.Type.DOUBLE, value);
   }
 
   /** Adds at least one term, from the first on. */
@@ -105,18 +104,18 @@ public final class Term {
 
   /** Returns the value as a double. */
   public Term wide() {
-    return as(Type.DOUBLE);
+    return as(Instruction.Type.DOUBLE);
   }
 
   /** Returns the value rounded to float. */
   public Term narrow() {
-    return as(Type.FLOAT);
+    return as(Instruction.Type.FLOAT);
   }
 
   /** Returns the condition this &lt; other, which is false if either is NaN. */
   public Term isBelow(Term other) {
-    Type common = commonType(other);
-    return new Term(Operation.LESS, Type.CONDITION, 0, as(common), other.as(common));
+    Instruction.Type common = commonType(other);
+    return new Term(Operation.LESS, Instruction.Type.CONDITION, 0, as(common), other.as(common));
   }
 
   /** Returns the condition that the value is neither NaN nor infinite. */
@@ -126,30 +125,33 @@ public final class Term {
 
   /** Returns one value where this condition holds, and the other elsewhere. */
   public Term choose(Term then, Term otherwise) {
-    checkArgument(type == Type.CONDITION, "choose: expected a condition, such as isBelow gives");
-    Type common = then.commonType(otherwise);
+    checkArgument(
+        type == Instruction.Type.CONDITION, "choose: expected a condition, such as isBelow gives");
+    Instruction.Type common = then.commonType(otherwise);
     return new Term(Operation.CHOOSE, common, 0, this, then.as(common), otherwise.as(common));
   }
 
   private Term binary(Operation kind, Term other) {
-    Type common = commonType(other);
+    Instruction.Type common = commonType(other);
     return new Term(kind, common, 0, as(common), other.as(common));
   }
 
-  private Type commonType(Term other) {
+  private Instruction.Type commonType(Term other) {
     if (numeric() == other.numeric()) {
       return type;
     }
-    Term wide = type == Type.DOUBLE ? this : other;
-    return wide.isScalar ? Type.FLOAT : Type.DOUBLE;
+    Term wide = type == Instruction.Type.DOUBLE ? this : other;
+    return wide.isScalar ? Instruction.Type.FLOAT : Instruction.Type.DOUBLE;
   }
 
-  private Term as(Type wanted) {
+  private Term as(Instruction.Type wanted) {
     return numeric() == wanted ? this : new Term(Operation.CONVERT, wanted, 0, this);
   }
 
-  Type numeric() {
-    checkArgument(type != Type.CONDITION, "expected a value, got a condition; use its choose");
+  Instruction.Type numeric() {
+    checkArgument(
+        type != Instruction.Type.CONDITION,
+        "a formula has a condition where it needs a value; write condition.choose(then, otherwise)");
     return type;
   }
 }

@@ -54,8 +54,9 @@ class StrangersTest {
     assertEquals(flood.getFirst(), strangers.serveNext());
     assertEquals(honest, strangers.serveNext());
     // The third is drawn by lot
-    assertEquals(
-        Set.copyOf(flood.subList(1, 3)), Set.of(strangers.serveNext(), strangers.serveNext()));
+    var second = strangers.serveNext();
+    var third = strangers.serveNext();
+    assertEquals(Set.copyOf(flood.subList(1, 3)), Set.of(second, third));
     assertFalse(strangers.isAnyWaiting());
   }
 }

@@ -57,7 +57,7 @@ public final class DeviceFunction {
     name = signature.getName();
     results = signature.getOutputArgCount();
     library.getFunctionList().forEach(context::add);
-    isCompiled = compile && !(GpuSettings.DETERMINISTIC && has(library, SLOW_IF_COMPILED));
+    isCompiled = compile && !has(library, SLOW_IF_COMPILED);
     if (context.isGpu) {
       plain = has(library, CONVOLUTION) ? channelsFirst() : ImmutableMap.of();
     } else {

@@ -80,7 +80,7 @@ final class EagerContext implements AutoCloseable {
 
   EagerContext(ConfigProto config, boolean isGpu) {
     this.isGpu = isGpu;
-    place = place(0);
+    place = DEVICES + (isGpu ? "GPU:0" : "CPU:0");
     TensorAllocator.initialize();
     byte[] bytes = config.toByteArray();
     try (TF_Status status = TF_Status.newStatus();
@@ -94,10 +94,6 @@ final class EagerContext implements AutoCloseable {
       context = TFE_NewContext(options, status);
       status.throwExceptionIfNotOK();
     }
-  }
-
-  String place(int index) {
-    return DEVICES + (isGpu ? "GPU:" : "CPU:") + index;
   }
 
   /** Makes one call of the interface, and throws its error. */
@@ -147,18 +143,16 @@ final class EagerContext implements AutoCloseable {
   }
 
   /** Returns a tensor of floats that a writer has filled. */
-  DeviceTensor upload(String to, Consumer<FloatPointer> writer, long... shape) {
-    return upload(to, TF_FLOAT, Float.BYTES, shape, data -> writer.accept(new FloatPointer(data)));
+  DeviceTensor upload(Consumer<FloatPointer> writer, long... shape) {
+    return upload(TF_FLOAT, Float.BYTES, shape, data -> writer.accept(new FloatPointer(data)));
   }
 
   DeviceTensor upload(double[] values) {
     long[] shape = {values.length};
-    return upload(
-        place, TF_DOUBLE, Double.BYTES, shape, data -> new DoublePointer(data).put(values));
+    return upload(TF_DOUBLE, Double.BYTES, shape, data -> new DoublePointer(data).put(values));
   }
 
-  private DeviceTensor upload(
-      String to, int type, int width, long[] shape, Consumer<Pointer> writer) {
+  private DeviceTensor upload(int type, int width, long[] shape, Consumer<Pointer> writer) {
     long bytes = width * Shape.of(shape).size();
     TF_Tensor tensor = TF_AllocateTensor(type, shape, shape.length, bytes);
     try {
@@ -169,7 +163,7 @@ final class EagerContext implements AutoCloseable {
       writer.accept(data);
       try (DeviceTensor onHost =
           new DeviceTensor(call(status -> TFE_NewTensorHandle(tensor, status)), HOST)) {
-        return copy(onHost, to);
+        return copy(onHost, place);
       }
     } finally {
       TF_DeleteTensor(tensor);
@@ -214,19 +208,19 @@ final class EagerContext implements AutoCloseable {
     }
   }
 
-  /** Calls a function where its inputs lie, and returns its results there. */
+  /** Calls a function on the device, and returns its results there. */
   List<DeviceTensor> execute(
       String function, Map<String, AttrValue> attributes, List<DeviceTensor> inputs, int results) {
-    String on = inputs.isEmpty() ? place : inputs.getFirst().place;
+
     TFE_Op op = call(status -> TFE_NewOp(context, function, status));
     try (PointerPointer<TFE_TensorHandle> handles = new PointerPointer<>(results);
         IntPointer count = new IntPointer(1L).put(results)) {
-      run(status -> TFE_OpSetDevice(op, on, status));
+      run(status -> TFE_OpSetDevice(op, place, status));
       attributes.forEach((name, value) -> set(op, name, value));
       inputs.forEach(input -> run(status -> TFE_OpAddInput(op, input.handle(), status)));
       run(status -> TFE_Execute(op, handles, count, status));
       return IntStream.range(0, results)
-          .mapToObj(k -> adopt(new TFE_TensorHandle(handles.get(k)), on))
+          .mapToObj(k -> adopt(new TFE_TensorHandle(handles.get(k)), place))
           .toList();
     } finally {
       TFE_DeleteOp(op);
@@ -247,10 +241,10 @@ final class EagerContext implements AutoCloseable {
   private DeviceTensor adopt(TFE_TensorHandle handle, String on) {
     String backing = call(status -> TFE_TensorHandleBackingDeviceName(handle, status)).getString();
     if (backing.equals(on)) {
-      return new DeviceTensor(handle, on);
+      return new DeviceTensor(handle, place);
     }
     try (DeviceTensor astray = new DeviceTensor(handle, backing)) {
-      return copy(astray, on);
+      return copy(astray, place);
     }
   }
 

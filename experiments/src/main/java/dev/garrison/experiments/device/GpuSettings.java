@@ -10,8 +10,6 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
-import java.util.Collections;
-import org.tensorflow.proto.ConfigProto;
 
 /**
  * Makes a GPU's arithmetic exact and reproducible. These settings belong to the process, and
@@ -22,15 +20,11 @@ import org.tensorflow.proto.ConfigProto;
  */
 @SuppressWarnings("restricted") // The launcher allows native access, which TensorFlow needs too
 public final class GpuSettings {
-  static final boolean DETERMINISTIC = !Boolean.getBoolean("garrison.gpu.nondeterministic");
-
-  /** Into how many devices, each with a stream of its own, the card is divided. */
-  public static final int STREAMS = Integer.getInteger("garrison.gpu.streams", 1);
 
   private static final ImmutableList<String> XLA_FLAGS =
       ImmutableList.of(
           // No atomic sums, and cuDNN's first algorithm instead of the one that is timed fastest
-          "--xla_gpu_deterministic_ops=" + DETERMINISTIC,
+          "--xla_gpu_deterministic_ops=true",
           // A formula's rounding to float is meant
           "--xla_allow_excess_precision=false",
           // As in TensorFlow's own kernels, or a tiny row would have a norm but no products
@@ -55,22 +49,8 @@ public final class GpuSettings {
     if (own.isEmpty() || own.startsWith("--")) {
       setVariable("XLA_FLAGS", String.join(" ", XLA_FLAGS) + " " + own, true);
     }
-    if (DETERMINISTIC) {
-      setVariable("TF_CUDNN_DETERMINISTIC", "true", false);
-      setVariable("TF_USE_DETERMINISTIC_SEGMENT_REDUCTIONS", "true", false);
-    }
-  }
-
-  /** Divides the card for {@link #STREAMS}. */
-  public static void divide(ConfigProto.Builder config) {
-    if (STREAMS > 1) {
-      config.putDeviceCount("CPU", STREAMS);
-      config
-          .getGpuOptionsBuilder()
-          .getExperimentalBuilder()
-          .addVirtualDevicesBuilder()
-          .addAllMemoryLimitMb(Collections.nCopies(STREAMS, 120_000f / STREAMS));
-    }
+    setVariable("TF_CUDNN_DETERMINISTIC", "true", false);
+    setVariable("TF_USE_DETERMINISTIC_SEGMENT_REDUCTIONS", "true", false);
   }
 
   /**

@@ -20,12 +20,10 @@ final class Products {
   /** The values of all vectors in one slab: 256 MB of doubles. */
   static final int SLAB_VALUES = 1 << 25;
 
-  private static final int BLOCK_COLUMNS = Integer.getInteger("garrison.gpu.block", 1024);
+  private static final int BLOCK_COLUMNS = 1024;
 
   /** Compiling for each number of vectors pays only for slabs of at least this many values. */
   private static final int COMPILED_VALUES = 1 << 22;
-
-  private static final boolean COMPILES = !Boolean.getBoolean("garrison.gpu.plainProducts");
 
   private record Cut(int count, int from, int length) {}
 
@@ -84,8 +82,7 @@ final class Products {
   }
 
   private void multiply(Slab slab, List<DeviceTensor> parts, double[] out) {
-    boolean compile =
-        COMPILES && (long) slab.count * slab.length >= Math.min(COMPILED_VALUES, slabValues / 8);
+    boolean compile = (long) slab.count * slab.length >= Math.min(COMPILED_VALUES, slabValues / 8);
     DeviceFunction function =
         device.cached(slab, "the rows' products", compile, graph -> define(slab, graph));
     try (DeviceTensor products = function.call(parts).getFirst()) {

@@ -108,7 +108,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
       String description, boolean withoutOneDnn, Consumer<FunctionGraph> definition) {
     return define(
         description,
-        !Boolean.getBoolean("garrison.gpu.plainGradients"),
+        true,
         definition,
         library -> {
           FunctionDefLibrary ordered = OrderedKernels.in(library);
@@ -149,7 +149,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
 
   @Override
   public DeviceTensor upload(float[] values) {
-    return context.upload(context.place, data -> data.put(values), values.length);
+    return context.upload(data -> data.put(values), values.length);
   }
 
   /**
@@ -157,8 +157,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
    *
    * @param writer fills the vector of an index
    */
-  public List<DeviceTensor> upload(
-      int stream, int count, int length, ObjIntConsumer<FloatBuffer> writer) {
+  public List<DeviceTensor> upload(int count, int length, ObjIntConsumer<FloatBuffer> writer) {
     Consumer<FloatPointer> all =
         data -> {
           for (int k = 0; k < count; k++) {
@@ -166,7 +165,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
                 data.position((long) k * length).limit((k + 1L) * length).asBuffer().slice(), k);
           }
         };
-    try (DeviceTensor matrix = context.upload(context.place(stream), all, count, length)) {
+    try (DeviceTensor matrix = context.upload(all, count, length)) {
       return cached(
               new Split(count),
               "a split",
@@ -180,11 +179,6 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
                       .forEach(graph::output))
           .call(List.of(matrix));
     }
-  }
-
-  /** Returns a tensor for another stream of the card. */
-  public DeviceTensor onStream(int stream, DeviceTensor tensor) {
-    return context.copy(tensor, context.place(stream));
   }
 
   @Override
@@ -276,9 +270,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
       Consumer<FormulaGraph> outputs,
       double[] values,
       List<DeviceTensor> vectors) {
-    boolean compile =
-        formula.instructions().size() <= COMPILED_INSTRUCTIONS
-            && !Boolean.getBoolean("garrison.gpu.plainFormulas");
+    boolean compile = formula.instructions().size() <= COMPILED_INSTRUCTIONS;
     DeviceFunction function =
         cached(
             key, "a formula", compile, graph -> outputs.accept(new FormulaGraph(formula, graph)));
