@@ -3,7 +3,7 @@ package dev.garrison.cluster;
 import dev.garrison.aggregators.space.DeviceSpace;
 import dev.garrison.attacks.AttacksOnDeviceContract;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.device.Spaces;
+import dev.garrison.experiments.Spaces;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 

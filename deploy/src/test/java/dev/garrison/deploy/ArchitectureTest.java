@@ -3,6 +3,7 @@ package dev.garrison.deploy;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.garrison.deploy.gpu.GpuCommand;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.PeerMain;
 import dev.garrison.deploy.node.TensorFlowMain;
@@ -46,6 +47,7 @@ class ArchitectureTest {
     Architecture.assertOnlyProgramsExit(
         CLASSES,
         Main.class,
+        GpuCommand.class,
         NodeMain.class,
         PeerMain.class,
         TensorFlowMain.class,

@@ -16,7 +16,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.device.DeviceTensor;
-import dev.garrison.experiments.device.Spaces;
 import dev.garrison.testing.Tier;
 import java.util.List;
 import java.util.Random;

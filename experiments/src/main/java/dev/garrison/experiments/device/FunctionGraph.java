@@ -3,7 +3,7 @@ package dev.garrison.experiments.device;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import dev.garrison.experiments.Graphs;
+import dev.garrison.experiments.graphs.EmptyGraph;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class FunctionGraph {
 
   /** Returns a definition as a function, which comes last, behind those that it calls. */
   static FunctionDefLibrary build(String name, Consumer<FunctionGraph> definition) {
-    try (Graph graph = Graphs.empty()) {
+    try (Graph graph = EmptyGraph.create()) {
       FunctionGraph body = new FunctionGraph(graph);
       definition.accept(body);
       try (ConcreteFunction function = ConcreteFunction.create(body.signature.build(), graph)) {

@@ -58,7 +58,7 @@ public final class GpuSettings {
    * is 1. With that variable alone, they would still choose layouts and algorithms for TF32. Only
    * on Linux, once TensorFlow is loaded.
    */
-  static void chooseFloat32() {
+  public static void chooseFloat32() {
     boolean allowsTf32 = "1".equals(System.getenv("NVIDIA_TF32_OVERRIDE"));
     MemorySegment setter =
         SymbolLookup.libraryLookup("libtensorflow_framework.so.2", Arena.global())

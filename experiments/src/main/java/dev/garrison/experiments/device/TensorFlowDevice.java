@@ -62,7 +62,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
    * @param config that of the process's sessions, which share the device's memory
    * @param compiles whether XLA compiles what gains by it
    */
-  TensorFlowDevice(ConfigProto config, boolean isGpu, boolean compiles) {
+  public TensorFlowDevice(ConfigProto config, boolean isGpu, boolean compiles) {
     context = new EagerContext(config, isGpu);
     this.compiles = compiles;
   }

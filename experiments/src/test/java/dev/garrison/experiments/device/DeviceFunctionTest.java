@@ -14,6 +14,7 @@ import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.aggregators.space.Term;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.Spaces;
 import dev.garrison.experiments.graphs.TensorAllocator;
 import java.util.Arrays;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.device.Spaces;
+import dev.garrison.experiments.Spaces;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

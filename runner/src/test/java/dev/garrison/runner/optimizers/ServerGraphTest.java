@@ -13,7 +13,7 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.device.Spaces;
+import dev.garrison.experiments.Spaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import dev.garrison.aggregators.space.DeviceSpace;
-import dev.garrison.experiments.device.Spaces;
+import dev.garrison.experiments.Spaces;
 import dev.garrison.testing.Outcome;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,11 +1,12 @@
-package dev.garrison.experiments.device;
+package dev.garrison.experiments;
 
 import dev.garrison.aggregators.space.Device;
 import dev.garrison.aggregators.space.DeviceSpace;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Devices;
-import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.device.DeviceTensor;
+import dev.garrison.experiments.device.GpuSettings;
+import dev.garrison.experiments.device.TensorFlowDevice;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 
