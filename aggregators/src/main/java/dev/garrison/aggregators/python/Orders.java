@@ -64,10 +64,14 @@ final class Orders {
     }
     int number = programs.size();
     ImmutableLongArray.Builder words = ImmutableLongArray.builder().add(number).add(adds ? 1 : 0);
-    words.add(formula.results().length()).addAll(formula.results().stream().asLongStream());
+    words
+        .add(formula.results().size())
+        .addAll(formula.results().stream().mapToLong(Integer::longValue));
     for (Instruction one : formula.instructions()) {
       words.add(one.operation().ordinal()).add(one.type().ordinal());
-      words.add(one.operands().length()).addAll(one.operands().stream().asLongStream());
+      words
+          .add(one.operands().size())
+          .addAll(one.operands().stream().mapToLong(Integer::longValue));
       words.add(Double.doubleToRawLongBits(one.value())).add(one.isScalar() ? 1 : 0);
     }
     add(Kind.DEFINE, List.of(), List.of(), words.build().toArray());

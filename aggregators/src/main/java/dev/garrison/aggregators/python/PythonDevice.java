@@ -112,7 +112,7 @@ public final class PythonDevice implements Device<Long> {
 
   @Override
   public List<Long> evaluate(Formula formula, double[] numbers, List<Long> vectors) {
-    List<Long> made = newSlots(formula.results().length());
+    List<Long> made = newSlots(formula.results().size());
     orders.add(Kind.EVALUATE, made, vectors, call(orders.number(formula, false), numbers));
     return made;
   }

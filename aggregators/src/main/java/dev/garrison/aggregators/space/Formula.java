@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.graph.Traverser;
-import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.kernels.Spares;
 import dev.garrison.aggregators.space.Instruction.Operation;
 import dev.garrison.core.marks.Internal;
@@ -28,7 +27,7 @@ public final class Formula {
   }
 
   private final ImmutableList<Instruction> instructions;
-  private final ImmutableIntArray results;
+  private final List<Integer> results;
   private final Optional<Loop> loop;
   private final int hash;
   private final int rows;
@@ -36,7 +35,7 @@ public final class Formula {
   final Spares<Interpreter> interpreters = new Spares<>(() -> new Interpreter(this));
 
   private Formula(
-      ImmutableList<Instruction> instructions, ImmutableIntArray results, Optional<Loop> loop) {
+      ImmutableList<Instruction> instructions, List<Integer> results, Optional<Loop> loop) {
     this.instructions = instructions;
     this.results = results;
     this.loop = loop;
@@ -62,8 +61,7 @@ public final class Formula {
     ImmutableList.Builder<Instruction> instructions = ImmutableList.builder();
     for (Term term :
         Traverser.<Term>forGraph(parent -> parent.operands).depthFirstPostOrder(results)) {
-      ImmutableIntArray operands =
-          ImmutableIntArray.copyOf(term.operands.stream().mapToInt(places::get));
+      List<Integer> operands = term.operands.stream().map(places::get).toList();
       Instruction instruction =
           new Instruction(term.operation, term.type, operands, term.value, term.isScalar);
       if (distinct.putIfAbsent(instruction, distinct.size()) == null) {
@@ -72,9 +70,7 @@ public final class Formula {
       places.put(term, distinct.get(instruction));
     }
     return new Formula(
-        instructions.build(),
-        ImmutableIntArray.copyOf(results.stream().mapToInt(places::get)),
-        Optional.empty());
+        instructions.build(), results.stream().map(places::get).toList(), Optional.empty());
   }
 
   /** Returns the same formula with a faster way for the heap, which agrees within rounding. */
@@ -95,13 +91,13 @@ public final class Formula {
 
   /** Returns the instructions, each after its operands. */
   @Internal
-  public ImmutableList<Instruction> instructions() {
+  public List<Instruction> instructions() {
     return instructions;
   }
 
   /** Returns the places of the results among the instructions. */
   @Internal
-  public ImmutableIntArray results() {
+  public List<Integer> results() {
     return results;
   }
 
@@ -140,9 +136,9 @@ public final class Formula {
   void check(double[] values, Row[] in, Row[] out) {
     check(values, in);
     checkArgument(
-        out.length == results.length(),
+        out.length == results.size(),
         "the formula has %s results, but the call gives %s rows for them",
-        results.length(),
+        results.size(),
         out.length);
     Lengths.check(in, out);
   }

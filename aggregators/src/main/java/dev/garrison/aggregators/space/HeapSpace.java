@@ -158,7 +158,7 @@ enum HeapSpace implements RowSpace {
             parts[block] =
                 formula.interpreters.lend(
                     interpreter -> interpreter.totals(numbers, values, from, to)));
-    double[] totals = new double[formula.results().length()];
+    double[] totals = new double[formula.results().size()];
     for (double[] part : parts) {
       Arrays.setAll(totals, r -> totals[r] + part[r]);
     }

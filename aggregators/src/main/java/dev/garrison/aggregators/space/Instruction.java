@@ -1,6 +1,6 @@
 package dev.garrison.aggregators.space;
 
-import com.google.common.primitives.ImmutableIntArray;
+import java.util.List;
 
 /**
  * One line of a {@link Formula}, as a {@link Device} reads it.
@@ -12,7 +12,7 @@ import com.google.common.primitives.ImmutableIntArray;
  * @param isScalar whether the result is the same at every coordinate
  */
 public record Instruction(
-    Operation operation, Type type, ImmutableIntArray operands, double value, boolean isScalar) {
+    Operation operation, Type type, List<Integer> operands, double value, boolean isScalar) {
   /** What an instruction computes. */
   public enum Operation {
     ROW,

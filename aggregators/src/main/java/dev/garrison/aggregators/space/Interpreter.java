@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.space;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.space.Instruction.Operation;
 import java.util.Arrays;
 import java.util.List;
@@ -22,7 +23,7 @@ final class Interpreter {
 
   Interpreter(Formula formula) {
     instructions = formula.instructions();
-    results = formula.results().toArray();
+    results = Ints.toArray(formula.results());
     floats = new float[instructions.size()][];
     doubles = new double[instructions.size()][];
     for (int at = 0; at < floats.length; at++) {
@@ -84,7 +85,7 @@ final class Interpreter {
         case CHOOSE -> choose(instruction, at, length);
         default -> {
           int a = instruction.operands().get(0);
-          int b = instruction.operands().get(instruction.operands().length() - 1);
+          int b = instruction.operands().get(instruction.operands().size() - 1);
           if (isWide(at)) {
             compute(instruction.operation(), doubles[a], doubles[b], doubles[at], length);
           } else {

@@ -77,7 +77,7 @@ public final class LoopDevice implements Device<LoopDevice.Vector> {
   @Override
   public List<Vector> evaluate(Formula formula, double[] numbers, List<Vector> vectors) {
     float[][] rows = arrays(vectors);
-    float[][] out = new float[formula.results().length()][rows[0].length];
+    float[][] out = new float[formula.results().size()][rows[0].length];
     // Not the formula's own loop, so that tests compare the two
     var _ =
         formula.interpreters.lend(

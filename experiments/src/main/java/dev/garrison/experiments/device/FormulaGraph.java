@@ -62,7 +62,7 @@ final class FormulaGraph {
         continueAfter(finished.get(place));
       }
     }
-    return formula.results().stream().mapToObj(finished::get).toList();
+    return formula.results().stream().map(finished::get).toList();
   }
 
   private void continueAfter(Operand<?> value) {
@@ -100,7 +100,7 @@ final class FormulaGraph {
   /** Returns null if the instruction has fewer operands. */
   @SuppressWarnings("unchecked") // A formula's types are checked as it is built
   private Operand<TNumber> operand(Instruction instruction, int index) {
-    return index < instruction.operands().length()
+    return index < instruction.operands().size()
         ? (Operand<TNumber>) values.get(instruction.operands().get(index))
         : null;
   }

@@ -258,7 +258,7 @@ public final class TensorFlowDevice implements Device<DeviceTensor> {
     try (DeviceTensor sums =
         call(new Totals(formula), formula, FormulaGraph::outputTotals, values, vectors)
             .getFirst()) {
-      double[] totals = new double[formula.results().length()];
+      double[] totals = new double[formula.results().size()];
       context.download(sums, totals);
       return totals;
     }
