@@ -11,7 +11,6 @@ from numpy.typing import NDArray
 from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.notes import Notes
-from garrison._bridge.part import Part
 from garrison._bridge.rows import floats
 from garrison._bridge.step_view import Answer, StepView, slices
 from garrison._bridge.tensor_parts import in_form
@@ -45,14 +44,9 @@ class AdversaryView(StepView):
     """
 
     def __init__(
-        self,
-        part: Part,
-        jvm: Connection,
-        callbacks: Callbacks,
-        answer: Answer,
-        model: KnownModel | ModelInJvm | None,
+        self, name: str, jvm: Connection, answer: Answer, model: KnownModel | ModelInJvm | None
     ):
-        super().__init__(part.name, jvm, answer)
+        super().__init__(name, jvm, answer)
         self._known = model
         self.step = jvm.read_int()
         """The number of the step, from 0."""
@@ -67,9 +61,7 @@ class AdversaryView(StepView):
         """The worker of each honest row."""
         self.attackers = jvm.read_ints()
         """The workers whose rows are to be forged."""
-        self._carried = callbacks.read_rows(part, jvm, len(self.honest_workers), self._length)
-        self._device = self._carried.device
-        self.honest: _Floats = self._carried.rows
+        self.honest: _Floats = np.empty((0, self._length), np.float32)
         """A matrix with the rows of all other workers."""
 
     @cached_property
@@ -224,7 +216,7 @@ class AdversaryView(StepView):
 
     def __getstate__(self) -> dict[str, Any]:
         """An attack may keep a view among its attributes, but not the way to the JVM."""
-        return super().__getstate__() | {"_known": None, "_carried": None}
+        return super().__getstate__() | {"_known": None}
 
 
 def forge(
@@ -232,8 +224,10 @@ def forge(
 ) -> None:
     """Answers a request for rows. `answer` serves the JVM's own requests meanwhile."""
     part = callbacks.functions.part(jvm.read_text())
-    view = AdversaryView(part, jvm, callbacks, answer, model)
-    carried = view._carried
+    view = AdversaryView(part.name, jvm, answer, model)
+    # The rows come last, in the form that the attack asks for
+    carried = callbacks.read_rows(part, jvm, len(view.honest_workers), view._length)
+    view.honest, view._device = carried.rows, carried.device
     notes = Notes(view.attackers, view.honest_workers)
     part.exposure.begin_call(view.step, is_trial=False)
 
