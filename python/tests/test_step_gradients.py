@@ -2,7 +2,9 @@
 
 import copy
 import random
+import threading
 
+import numpy as np
 import pytest
 import torch
 from torch import nn
@@ -10,16 +12,25 @@ from torch.nn.functional import cross_entropy
 from torch.utils.data import Subset, TensorDataset
 
 from garrison import simulate
-from garrison._simulations import gradient_ways
+from garrison._simulations import gradient_ways, simulated_workers, traced_way
 from garrison._simulations.flat_model import Batch, FlatModel
 from garrison._simulations.generators import seed_all
 from garrison._simulations.gradient_ways import Batches, PureLoss, Replayed
 from garrison._simulations.model_copy import ModelCopy
 from garrison._simulations.step_gradients import StepGradients
+from garrison._simulations.threads import Lanes, own_threads
 
 CPU, WORKERS, SIZE = torch.device("cpu"), 5, 8
-DRAWS = torch.Generator().manual_seed(0)
+LANES, DRAWS = Lanes(), torch.Generator().manual_seed(0)
 X, Y = torch.randn(80, 2, 6, 6, generator=DRAWS), torch.arange(80) % 3
+
+
+@pytest.fixture(autouse=True)
+def two_threads():
+    with own_threads():
+        torch.set_num_threads(2)
+        yield
+    LANES.close()
 
 
 class Applies(nn.Module):
@@ -48,9 +59,43 @@ def net(*middle, hidden=4):
     return nn.Sequential(nn.Conv2d(2, 3, 3), *middle, *ends)
 
 
+def dense(*middle, hidden=4):
+    torch.manual_seed(0)
+    first = nn.Flatten(), nn.Linear(72, hidden), nn.ReLU(inplace=True)
+    return nn.Sequential(*first, *middle, nn.Linear(hidden, 3, bias=False))
+
+
 def frozen():
     model = net()
     model[0].requires_grad_(False)
+    return model
+
+
+def frozen_bias():
+    model = dense()
+    model[1].bias.requires_grad_(False)
+    return model
+
+
+def sequences():
+    torch.manual_seed(0)
+    twice = nn.Linear(6, 6)
+    return nn.Sequential(twice, nn.LayerNorm(6), twice, nn.Flatten(), nn.Linear(72, 3))
+
+
+def clips_rarely(_, x):
+    if x.requires_grad:
+        x.register_hook(lambda gradient: gradient.clamp(-9, 9))
+    return x
+
+
+def large(*middle):
+    return net(*middle, hidden=12_000)
+
+
+def large_hooked():
+    model = large()
+    model[0].register_forward_hook(lambda *_: None)
     return model
 
 
@@ -77,11 +122,14 @@ def batches(first, count=WORKERS, sizes=None):
         part = slice((first + k) * SIZE, (first + k) * SIZE + (sizes[k] if sizes else SIZE))
         return Batch(X[part], Y[part], torch.zeros(0))
 
-    return Batches(count, SIZE, draw, lambda: None)
+    def stacked():
+        return Batch(*map(torch.stack, zip(*map(draw, range(count)), strict=True)))
+
+    return Batches(count, SIZE, draw, (lambda: None) if sizes else stacked)
 
 
 class Step:
-    def __init__(self, given, penalty=lambda model: 0):
+    def __init__(self, given, penalty=lambda _: 0):
         def loss(model, batch):
             return cross_entropy(model(batch.inputs), batch.targets) + penalty(model)
 
@@ -90,10 +138,13 @@ class Step:
         self.buffers = [name for name, _ in given.named_buffers() if name in given.state_dict()]
         self.flat = FlatModel(twin.model, self.names, self.buffers)
         self.state = flat(self.flat.state())
-        self.gradients = StepGradients(self.flat, twin, loss, penalty, lambda *_: batches(0, 2))
+        self.gradients = StepGradients(
+            self.flat, twin, loss, penalty, lambda *_: batches(0, 2), LANES
+        )
 
     def way(self):
-        return type(self.gradients._ways.get((SIZE, False), self.gradients._plain)).__name__
+        way = self.gradients._ways.get((SIZE, False), self.gradients._plain)
+        return type(getattr(way, "way", way)).__name__
 
     def replay(self):
         pure = PureLoss(self.flat, self.loss)
@@ -109,6 +160,7 @@ class Step:
         rows = rows or torch.zeros(step.count, self.flat.dimension)
         states = torch.zeros(step.count, len(self.state))
         losses = self.gradients.compute(flat(weights), self.state, step, rows, states)
+        assert torch.get_num_threads() == 2
         before = copy.deepcopy(buffers)
         for k in range(step.count):
             loss = self.loss(self.given, step.draw(k))
@@ -121,11 +173,21 @@ class Step:
 MODELS = {
     "simple": (net, "Vectorized"),
     "normalized": (lambda: net(nn.BatchNorm2d(3)), "Vectorized"),
-    "frozen": (frozen, "Vectorized"),
+    "frozen": (frozen, "Joined"),
     "tied": (tied, "Vectorized"),
-    "large": (lambda: net(hidden=12_000), "ChannelsLast"),
+    "dense": (dense, "Joined"),
+    "dense and large": (lambda: dense(hidden=12_000), "Joined"),
+    "dense and normalized": (lambda: dense(nn.BatchNorm1d(4)), "Joined"),
+    "dense and centred": (lambda: dense(Applies(lambda _, x: x - x.mean(0) / 1e4)), "Joined"),
+    "frozen bias": (frozen_bias, "Joined"),
+    "sequences": (sequences, "Joined"),
+    "clipping": (lambda: dense(Applies(clips_rarely)), "Vectorized"),
+    "large": (large, "SideBySide"),
+    "large and normalized": (lambda: large(nn.BatchNorm2d(3)), "SideBySide"),
+    "large with dropout": (lambda: large(nn.Dropout(0.3)), "Plain"),
+    "large and hooked": (large_hooked, "Plain"),
     "branching": (lambda: net(Applies(lambda _, x: x if x.sum() > 0 else -x)), "ChannelsLast"),
-    "viewing": (lambda: net(Applies(lambda _, x: x.view(SIZE, -1)), hidden=12_000), "Plain"),
+    "viewing": (lambda: large(Applies(lambda _, x: x.view(SIZE, -1))), "SideBySide"),
     "dropout": (lambda: net(nn.Dropout(0.3)), "Plain"),
     "drawing": (lambda: net(Applies(lambda _, x: x * (1 + random.random() / 1e4))), "Plain"),
     "counting": (lambda: net(Applies(counts)), "Plain"),
@@ -135,18 +197,22 @@ MODELS = {
 
 
 @pytest.mark.parametrize("name", MODELS)
-def test_each_model_has_the_results_of_a_plain_loop(name):
+def test_each_model_has_the_results_of_a_plain_loop(name, caplog):
+    caplog.set_level("DEBUG", "garrison")
     build, way = MODELS[name]
     step = Step(build())
     step.check(batches(2))
     step.check(batches(4))
-    assert step.way() == way
+    assert step.way() == way and "failed at a step" not in caplog.text
 
 
-def test_a_penalty_on_the_model_counts_for_each_worker():
-    step = Step(net(), lambda model: sum(w.square().sum() for w in model.parameters()))
+@pytest.mark.parametrize(
+    ("build", "way"), [(net, "Vectorized"), (dense, "Joined"), (large, "ChannelsLast")]
+)
+def test_a_penalty_on_the_model_counts_for_each_worker(build, way):
+    step = Step(build(), lambda model: sum(w.square().sum() for w in model.parameters()))
     step.check(batches(1))
-    assert step.way() == "Vectorized"
+    assert step.way() == way
 
 
 def test_a_weight_that_is_reached_past_its_layer_keeps_its_small_gradient():
@@ -157,11 +223,75 @@ def test_a_weight_that_is_reached_past_its_layer_keeps_its_small_gradient():
     assert step.way() == "Plain"
 
 
-def test_fills_separate_rows_from_batches_of_several_shapes():
-    step = Step(net(nn.BatchNorm2d(3)))
+@pytest.mark.parametrize("name", ["normalized", "sequences", "large and normalized"])
+def test_fills_separate_rows_from_batches_of_several_shapes(name):
+    build, way = MODELS[name]
+    step = Step(build())
     rows = [torch.zeros(step.flat.dimension) for _ in range(WORKERS)]
     step.check(batches(1, sizes=[SIZE, 3, SIZE, SIZE, 5]), rows)
-    assert step.way() == "Vectorized"
+    assert step.way() == way
+
+
+def test_workers_side_by_side_give_way_to_the_plain_loop_if_a_later_step_draws():
+    rate = [0]
+    step = Step(large(Applies(lambda _, x: nn.functional.dropout(x, rate[0]))))
+    step.check(batches(1))
+    rate[0] = 0.5
+    step.check(batches(2))
+    assert step.way() == "SideBySide"
+
+
+@pytest.fixture
+def replays(monkeypatch):
+    """Traces at the second step, and lists the uses of a trace. The first is its check."""
+    uses, run = [], traced_way._run
+    monkeypatch.setattr(traced_way, "_STEPS_BEFORE_TRACE", 2)
+    monkeypatch.setattr(traced_way, "_run", lambda *given: uses.append(run(*given)))
+    return uses
+
+
+@pytest.mark.parametrize("name", ["normalized", "dense and normalized", "sequences"])
+def test_a_trace_follows_the_weights_and_the_batches(name, replays):
+    step = Step(MODELS[name][0]())
+    rows = [torch.zeros(step.flat.dimension) for _ in range(WORKERS)]
+    for first in range(4):
+        step.check(batches(first), rows if name == "sequences" else None)
+    assert len(replays) == 3
+
+
+class Reversed(torch.autograd.Function):
+    generate_vmap_rule = True
+
+    @staticmethod
+    def forward(x, scale):
+        return x * 1
+
+    @staticmethod
+    def setup_context(context, inputs, output):
+        context.scale = inputs[1]
+
+    @staticmethod
+    def backward(context, gradient):
+        return -float(context.scale[0]) * gradient, None
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        pytest.param(lambda x, scale: x.detach() + float(scale[0]) * (x - x.detach()), id="number"),
+        pytest.param(lambda x, scale: x * torch.from_numpy(np.float32(scale)), id="array"),
+        pytest.param(lambda x, scale: x if scale[0] == 1 else x.detach() + 0 * x, id="branch"),
+        pytest.param(Reversed.apply, id="backward"),
+    ],
+)
+def test_a_trace_does_not_outlast_a_change_in_python(use, replays):
+    scale = np.ones(1)
+    step = Step(dense(Applies(lambda _, x: use(x, scale))))
+    for first in range(3):
+        step.check(batches(first))
+    scale[0] = 2
+    step.check(batches(3))
+    assert step.way() != "Plain"
 
 
 def test_a_graph_serves_until_its_loss_differs(monkeypatch):
@@ -217,3 +347,39 @@ def test_a_simulation_agrees_with_the_plain_way_and_resumes_to_the_bit(attack, m
     counts.clear()
     torch.testing.assert_close(trained(max_step=4, step_timeout=900), expected)
     assert not counts
+
+
+@pytest.mark.usefixtures("simulations")
+def test_a_light_model_leaves_a_core_for_one_call_and_its_trace_changes_no_bit(replays):
+    data, threads = TensorDataset(X, Y), set()
+
+    def rule(rows):
+        threads.add(torch.get_num_threads())
+        return rows.mean(0)
+
+    def trained(**more):
+        options = {"nb_workers": WORKERS, "aggregator": rule, "batch_size": SIZE, "lr": 0.1}
+        run = simulate(dense(), data, cross_entropy, test=data, **options | more)
+        return flat(run.model.state_dict().values())
+
+    expected = trained(max_step=4, checkpoint_dir="-")
+    assert len(replays) == 3 and threads == {1} and torch.get_num_threads() == 2
+    trained(max_step=2, checkpoint_dir="run")
+    assert trained(max_step=2, checkpoint_dir="run").equal(expected)
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("simulations")
+@pytest.mark.parametrize("build", [large, lambda: dense(hidden=12_000)])
+def test_large_rows_are_the_same_in_the_file_and_on_the_way_and_leave_no_thread(build, monkeypatch):
+    def trained():
+        data = TensorDataset(X, Y)
+        options = {"nb_workers": WORKERS, "aggregator": "median", "batch_size": SIZE, "lr": 0.01}
+        options |= {"f": 1, "test": data, "max_step": 2, "checkpoint_dir": "-"}
+        return flat(simulate(build(), data, cross_entropy, **options).model.parameters())
+
+    threads, expected = threading.active_count(), trained()
+    assert trained().equal(expected) and threading.active_count() == threads
+    monkeypatch.setattr(simulated_workers, "_SHARED", 0)
+    monkeypatch.setattr(simulated_workers, "_WAITING_ON_CPU", 2**21)
+    torch.testing.assert_close(trained(), expected)

@@ -1,5 +1,6 @@
 """The model that trains, seen through flat tensors in the order of the JVM's rows."""
 
+import copy
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
@@ -36,11 +37,19 @@ class FlatModel:
         }
         self.module, self.names = model, list(weights)
         self.weights: list[Tensor] = [tensors[name] for name in weights]
+        self._state_names = list(state)
         self._state_places = [places[id(tensors[name])] for name in state]
         self.dimension = sum(tensor.numel() for tensor in self.weights)
         self.state_size = sum(tensor.numel() for tensor in self.state())
         self.device: torch.device = next(model.parameters()).device
         self._is_training: bool | None = False
+
+    def twin(self) -> FlatModel:
+        """A copy that has its own state, and shares the other weights and buffers."""
+        own = set(map(id, self.state()))
+        tensors = (*self.module.parameters(), *self.module.buffers())
+        shared = {id(tensor): tensor for tensor in tensors if id(tensor) not in own}
+        return FlatModel(copy.deepcopy(self.module, shared), self.names, self._state_names)
 
     def state(self) -> list[Tensor]:
         """Looked up each time, since a layer may replace its buffer."""

@@ -63,16 +63,24 @@ class PureLoss(torch.nn.Module):  # type: ignore[misc]
     def __init__(self, flat: FlatModel, loss: Loss) -> None:
         super().__init__()
         self.model, self.flat, self._loss = flat.module, flat, loss
-        names = {id(one): name for name, one in (*self.named_parameters(), *self.named_buffers())}
-        self._names = [names[id(tensor)] for tensor in (*flat.weights, *flat.state())]
+        places = {id(tensor): k for k, tensor in enumerate((*flat.weights, *flat.state()))}
+        # PyTorch's own tying would not restore a layer that the model holds under two names
+        self._places = {
+            name: places[id(tensor)]
+            for prefix, layer in self.named_modules()
+            for named in (layer.named_parameters, layer.named_buffers)
+            for name, tensor in named(prefix, recurse=False, remove_duplicate=False)
+            if id(tensor) in places
+        }
 
     def forward(self, batch: Batch) -> Tensor:
         return self._loss(self.model, batch).reshape(())
 
     def at(self, weights: list[Tensor], state: list[Tensor], batch: Batch) -> Tensor:
         """Updates `state` in place."""
-        tensors = dict(zip(self._names, (*weights, *state), strict=True))
-        loss: Tensor = functional_call(self, tensors, (batch,))
+        given = *weights, *state
+        tensors = {name: given[place] for name, place in self._places.items()}
+        loss: Tensor = functional_call(self, tensors, (batch,), tie_weights=False)
         return loss
 
     def weights(self) -> list[Tensor]:
@@ -107,10 +115,13 @@ class ChannelsLast:
     def compute(self, state: Tensor, batches: Batches, out: Results) -> None:
         for k in range(batches.count):
             batch = batches.draw(k)
-            if form(batch) == self.checked_form:
-                images = torch.empty_like(batch.inputs, memory_format=torch.channels_last)
-                batch = batch._replace(inputs=images.copy_(batch.inputs))
-            self.one(state, batch, out, k)
+            is_checked = form(batch) == self.checked_form
+            self.one(state, channels_last(batch) if is_checked else batch, out, k)
+
+
+def channels_last(batch: Batch) -> Batch:
+    images = torch.empty_like(batch.inputs, memory_format=torch.channels_last)
+    return batch._replace(inputs=images.copy_(batch.inputs))
 
 
 @dataclass(frozen=True)
@@ -151,23 +162,29 @@ class Vectorized:
         states = [part.expand(count, *part.shape).clone() for part in self.loss.state(state)]
         each = vmap(grad_and_value(self.loss.at), in_dims=(None, 0, 0))
         gradients, losses = each(weights, states, batch)
-        _scatter(gradients, out.rows, places)
-        _scatter(states, out.states, places)
-        _scatter([losses], out.losses[:, None], places)
+        scatter(gradients, out.rows, places)
+        scatter(states, out.states, places)
+        scatter([losses], out.losses[:, None], places)
 
 
-def _scatter(parts: list[Tensor], rows: Rows, places: Sequence[int]) -> None:
+def scatter(parts: list[Tensor], rows: Rows, places: Sequence[int]) -> None:
     """Each part has a first axis with one entry for each place."""
     if not parts:
         return
-    if isinstance(rows, Tensor) and places[-1] - places[0] == len(places) - 1:
-        sizes = [part.numel() // len(places) for part in parts]
-        columns = rows[places[0] : places[-1] + 1].split_with_sizes(sizes, 1)
-        for part, to in zip(parts, columns, strict=True):
-            to.view(part.shape).copy_(part.detach())
+    if (found := columns(rows, places, [part.shape[1:] for part in parts])) is not None:
+        for part, to in zip(parts, found, strict=True):
+            to.copy_(part.detach())
     else:
         for k, place in enumerate(places):
             flatten([part[k] for part in parts], rows[place])
+
+
+def columns(rows: Rows, places: Sequence[int], shapes: list[torch.Size]) -> list[Tensor] | None:
+    """A view for each shape, with a first axis for the places; None if their rows lie apart."""
+    if not isinstance(rows, Tensor) or places[-1] - places[0] != len(places) - 1:
+        return None
+    parts = rows[places[0] : places[-1] + 1].split_with_sizes([one.numel() for one in shapes], 1)
+    return [part.view(len(places), *shape) for part, shape in zip(parts, shapes, strict=True)]
 
 
 class Replayed:

@@ -26,26 +26,34 @@ from garrison._simulations.client_loss import ClientLoss
 from garrison._simulations.examples import Examples
 from garrison._simulations.flat_model import Batch, FlatModel
 from garrison._simulations.generators import own_randomness, seed_all, seeded
-from garrison._simulations.gradient_ways import Batches
+from garrison._simulations.gradient_ways import Batches, Rows
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.own_client import OwnClient
 from garrison._simulations.own_scores import own_scores
 from garrison._simulations.partitions import divide
 from garrison._simulations.requests import Request, read_request
+from garrison._simulations.shared_rows import SharedRows
 from garrison._simulations.step_gradients import LOG, StepGradients
 from garrison._simulations.task import Function, Task
 from garrison._simulations.task_code import TaskCode
+from garrison._simulations.threads import Lanes, leave_core_to_jvm
 from garrison.torch import save
 
 # The value of WithheldLoss.java
 _WITHHELD = np.array([0x7FC0_1055], np.uint32).view(np.float32)
 # So many examples show whether a model's outputs are finite
 _TRIED = 32
+# The default of Flags.java
+_DEFAULT_BATCH = 32
 # A sample of a row takes one value in so many
 _SAMPLED = 1009
 # So many values of gradients wait for the JVM at most, unless one gradient has more
-_WAITING_ON_CPU, _WAITING_ON_CARD = 2**24, 2**28
+_WAITING_ON_CPU, _WAITING_ON_CARD = 2**26, 2**28
+# So many may lie in a file instead, which the system writes to the disk now and then
+_SHARED = 2**24
+# In place of that file's name
+_TRAVELLING = ""
 
 
 class SimulatedWorkers:
@@ -77,18 +85,22 @@ class SimulatedWorkers:
             functions, self._seeded, views=views, memory=self._memory, device=self._device
         )
         self._shards: dict[tuple[int, int], list[list[int]]] = {}
-        self._rows = torch.empty(0)
+        self._rows, self._shared = torch.empty(0), SharedRows(folder / "rows")
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
         self.reads_rows_once = False
         """Whether the runs make only one pass over a step's rows."""
+        self._threads, self._keeps_rows = torch.get_num_threads(), False
+        self._lanes = Lanes()
+        self.batch_size: Any = None
+        """That of the options, if they have one."""
         self.score_names: list[str] = []
         """The names that the user's function for scores returned last."""
 
     def answer(self, request: str, jvm: Connection) -> None:
         match request:
             case "gradients":
-                jvm.write(rows=self._gradient_rows(self._read_request(jvm)))
+                self._send_gradients(self._read_request(jvm), jvm)
             case "takes-offsets":
                 jvm.write(self._takes_offsets())
             case "evaluate":
@@ -136,6 +148,9 @@ class SimulatedWorkers:
         with own_randomness():
             self.answer(request, jvm)
         return True
+
+    def close(self) -> None:
+        self._lanes.close()
 
     def trained(self) -> Any:
         if self._result is None:
@@ -233,7 +248,7 @@ class SimulatedWorkers:
     def _describe_memory(self) -> tuple[bool, int]:
         """Whether the rows stay here, and the bytes of the model's card if it has one."""
         length = sum(weight.numel() for weight in self._model.parameters() if weight.requires_grad)
-        keeps = keeps_rows(self._device, length, self.reads_rows_once)
+        keeps = self._keeps_rows = keeps_rows(self._device, length, self.reads_rows_once)
         LOG.debug("rows: %s", self._device if keeps else "heap")
         if self._device.type != "cuda":
             return keeps, 0
@@ -257,7 +272,13 @@ class SimulatedWorkers:
             self._batch_loss,
             self._loss.given,
             None if self._client else self._trial_batches,
+            self._lanes,
         )
+        # Chosen once, since the last bits of each later request depend on it
+        if not self._keeps_rows and self._gradients.is_light(
+            int(self.batch_size or _DEFAULT_BATCH)
+        ):
+            leave_core_to_jvm(self._threads)
         jvm.write(last)
 
     def _partition(self, name: str, n: int, seed: int) -> list[list[int]]:
@@ -316,32 +337,40 @@ class SimulatedWorkers:
         offsets = torch.linspace(-1, 0, 2 * classes, dtype=torch.float32).view(2, classes)
         return self._batches(list(map(self._attacked.untouched, indices)), (0, 1), offsets)
 
-    def _gradient_rows(self, request: Request) -> Iterator[Any]:
-        """Yields each worker's gradient unless it has a slot, and then its state and loss."""
-        flat, count = self._flat, len(request.asked)
+    def _send_gradients(self, request: Request, jvm: Connection) -> None:
+        """Each worker's state and loss travel. So does its row, unless it has another place."""
+        count, length = len(request.asked), self._flat.dimension
+        if request.slots:
+            kept = [self._memory.new(slot, length) for slot in request.slots]
+            jvm.write(rows=[self._compute(request, 0, kept)])
+        elif self._device.type == "cpu" and count > 1 and count * length <= _SHARED:
+            tails = self._compute(request, 0, self._shared.matrix(count, length))
+            jvm.write(str(self._shared.path), length, rows=[tails])
+        else:
+            jvm.write(_TRAVELLING, rows=self._travelling_rows(request))
+
+    def _travelling_rows(self, request: Request) -> Iterator[Any]:
+        count, length = len(request.asked), self._flat.dimension
         waiting = _WAITING_ON_CPU if self._device.type == "cpu" else _WAITING_ON_CARD
-        most = count if request.slots else max(1, min(count, waiting // flat.dimension))
-        kept = [self._memory.new(slot, flat.dimension) for slot in request.slots]
-        weights = None if request.weights is None else request.weights.to(self._device)
-        state = request.state.to(self._device)
-        if not kept and len(self._rows) < most:
-            self._rows = state.new_empty(most, flat.dimension)
+        most = max(1, min(count, waiting // length))
+        if len(self._rows) < most:
+            self._rows = torch.empty(most, length, dtype=torch.float32, device=self._device)
         for start in range(0, count, most):
-            group = slice(start, start + most)
-            offsets = request.offsets[group]
-            batches = self._batches(request.asked[group], request.seeds[group], offsets)
-            rows = kept or self._rows[: batches.count]
-            states = state.new_empty(batches.count, len(state))
-            losses = self._gradients.compute(
-                weights, state, batches, rows, states, has_offsets=offsets.numel() > 0
-            )
-            weights = None
-            tails = _array(torch.cat([states, losses[:, None]], 1))
-            if kept:
-                yield tails
-                return
-            for row, tail in zip(rows, tails, strict=True):
+            rows = self._rows[: min(most, count - start)]
+            for row, tail in zip(rows, self._compute(request, start, rows), strict=True):
                 yield from (_array(row), tail)
+
+    def _compute(self, request: Request, start: int, rows: Rows) -> Any:
+        """Fills the rows of the workers from `start` on, and returns their states and losses."""
+        group = slice(start, start + len(rows))
+        weights = None if request.weights is None or start > 0 else request.weights.to(self._device)
+        state, offsets = request.state.to(self._device), request.offsets[group]
+        batches = self._batches(request.asked[group], request.seeds[group], offsets)
+        states = state.new_empty(batches.count, len(state))
+        losses = self._gradients.compute(
+            weights, state, batches, rows, states, has_offsets=offsets.numel() > 0
+        )
+        return _array(torch.cat([states, losses[:, None]], 1))
 
     def _evaluate(self, jvm: Connection) -> None:
         asked, made = self._load(self._read_request(jvm), training=False), self._known.made_batch
@@ -380,8 +409,11 @@ class SimulatedWorkers:
         if not _has_nonzero(delta):
             self._code.refuse_client_of_given_model()
         reported = _WITHHELD if loss is None else np.array([loss], np.float32)
-        sent = flat.state() if slots else [delta, *flat.state()]
-        jvm.write(rows=[*map(_array, sent), reported])
+        tail = [*map(_array, flat.state()), reported]
+        if slots:
+            jvm.write(rows=tail)
+        else:
+            jvm.write(_TRAVELLING, rows=[_array(delta), *tail])
 
     def _is_ruined(self, asked: Asked) -> bool:
         inputs, _ = self._on_device(self._attacked.batch(asked.part(slice(_TRIED))))

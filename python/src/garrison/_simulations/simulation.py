@@ -250,6 +250,7 @@ def _run(
         from garrison._simulations.own_scores import check_metric
         from garrison._simulations.simulated_workers import SimulatedWorkers
         from garrison._simulations.task_code import TaskCode
+        from garrison._simulations.threads import own_threads
     _check(task)
     client = None if task.client is None else OwnClient(task.client, options)
     examples = gather(verb, task, options)
@@ -262,6 +263,7 @@ def _run(
     with (
         tempfile.TemporaryDirectory(prefix="garrison-") as scratch,
         own_randomness(),
+        own_threads(),
         as_given(functions.values()),
     ):
         code = TaskCode(task, options, functions, resumes=verb == "train", client=client)
@@ -270,6 +272,7 @@ def _run(
         workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client)
         workers.exports = bool(options.get("export_dir"))
         workers.reads_rows_once = verb == "train" and reads_once
+        workers.batch_size = options.get("batch_size")
         if verb != "train":
             words += ["--processes", "1"]
         elif not workers.exports:
@@ -285,6 +288,7 @@ def _run(
         try:
             passed = program.run(workers.answer)
         finally:
+            workers.close()
             code.accept_own_changes()
         return passed, program.text, workers, read_outcome(file) if file.exists() else None
 

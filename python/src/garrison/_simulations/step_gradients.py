@@ -10,6 +10,7 @@ from typing import Any
 import torch
 from torch import Tensor
 
+from garrison._bridge.part import parameters
 from garrison._simulations.flat_model import Batch, FlatModel, Loss, flatten
 from garrison._simulations.generators import own_randomness, seeded
 from garrison._simulations.gradient_ways import (
@@ -24,15 +25,27 @@ from garrison._simulations.gradient_ways import (
     Way,
     form,
 )
+from garrison._simulations.joined_way import Joined
 from garrison._simulations.model_copy import ModelCopy, graph_leaves
 from garrison._simulations.purity import purity
+from garrison._simulations.side_by_side import SideBySide
+from garrison._simulations.threads import Lanes
+from garrison._simulations.traced_way import Traced
 from garrison._sites.model.names import listed
 
 LOG = logging.getLogger("garrison")
 # With more values in a worker's gradient and activations, vmap costs more than it saves
 _SMALL_ON_CPU, _SMALL_ON_CARD = 2**19, 2**22
+# With more, a step gains from the core that the JVM would use
+_LIGHT = 2**18
 # One pass of vmap may hold so many workers of that size
 _AT_ONCE = 16
+# A gradient and the weights that autograd saves have at most twice the values of a row
+_MOSTLY_WEIGHTS = 3
+# The values of all larger workers that are joined, or compute side by side
+_JOINED, _SIDE_BY_SIDE = 2**26, 2**28
+# The share of the weights that a dense model has in dense layers
+_DENSE = 0.9
 # Of a result's norm. Rounding may switch a ReLU, which changes more than the last bits
 _ROUNDING = 1e-3
 
@@ -47,10 +60,19 @@ class StepGradients:
     """
 
     def __init__(
-        self, flat: FlatModel, copy: ModelCopy, loss: Loss, users_loss: Any, trial: Trial | None
+        self,
+        flat: FlatModel,
+        copy: ModelCopy,
+        loss: Loss,
+        users_loss: Any,
+        trial: Trial | None,
+        lanes: Lanes,
     ) -> None:
         """The model must have its initial weights. Without `trial`, only the plain way is used."""
-        self._flat, self._copy, self._loss = flat, copy, loss
+        self._flat, self._copy, self._loss, self._lanes = flat, copy, loss, lanes
+        self._loss_takes_model = "model" in parameters(users_loss)
+        self._convolves = any(weight.ndim > 2 for weight in flat.weights)
+        self._is_dense = not self._convolves and _in_dense_layers(flat) >= _DENSE * flat.dimension
         self._plain = Plain(self._one)
         self._ways: dict[tuple[int, bool], Way] = {}
         self._without_gradient: set[str] = set()
@@ -62,6 +84,21 @@ class StepGradients:
             if found.is_pure:
                 self._trial, self._initial, self._draws_on_cpu = trial, initial, found.draws_on_cpu
                 self._pure = PureLoss(flat, loss)
+
+    def is_light(self, batch_size: int) -> bool:
+        """Whether a processor takes hardly longer for a gradient than for passing it on."""
+        if self._trial is None or self._flat.device.type != "cpu" or self._convolves:
+            return False
+        if max(self._flat.dimension, batch_size) > _LIGHT:
+            return False
+        try:
+            with own_randomness():
+                size = self._size(self._initial[1], self._trial(batch_size, False).draw(0))
+        except Exception:
+            # The plain way reports the error, if the run's own batches have it too
+            LOG.debug("the model cannot be tried", exc_info=True)
+            return False
+        return size is not None and size <= _LIGHT
 
     def compute(
         self,
@@ -169,17 +206,37 @@ class StepGradients:
         """The fastest comes first."""
         if (shapes := form(batch)) is None or (size := self._size(state, batch)) is None:
             return
-        kind = self._flat.device.type
-        small = _SMALL_ON_CPU if kind == "cpu" else _SMALL_ON_CARD
         if self._draws_on_cpu:
             return
-        if size <= small:
-            yield partial(Vectorized, self._one, shapes, self._pure, _AT_ONCE * small // size)
-        if kind == "cuda":
+        if self._flat.device.type == "cpu":
+            yield from self._candidates_on_cpu(batch, shapes, size)
+            return
+        if size <= _SMALL_ON_CARD:
+            most = _AT_ONCE * _SMALL_ON_CARD // size
+            yield partial(Vectorized, self._one, shapes, self._pure, most)
+        if self._flat.device.type == "cuda":
             yield partial(Replayed, self._one, self._pure, state, batch)
-        convolves = any(weight.ndim == 4 for weight in self._flat.weights)
-        if kind == "cpu" and convolves and getattr(batch.inputs, "ndim", 0) == 4:
-            yield partial(ChannelsLast, self._one, shapes)
+
+    def _candidates_on_cpu(
+        self, batch: Batch, shapes: list[Any], size: int
+    ) -> Iterator[Callable[[], Way]]:
+        flat, one = self._flat, self._one
+        if size <= _SMALL_ON_CPU:
+            most = _AT_ONCE * _SMALL_ON_CPU // size
+            if self._is_dense:
+                yield lambda: Traced(Joined(one, shapes, self._pure, most))
+            yield lambda: Traced(Vectorized(one, shapes, self._pure, most))
+        elif self._is_dense and size <= _MOSTLY_WEIGHTS * flat.dimension:
+            yield partial(Joined, one, shapes, self._pure, max(1, _JOINED // size))
+        has_images = self._convolves and getattr(batch.inputs, "ndim", 0) == 4
+        # Other threads would not have the caller's autocast, nor the loss their twin
+        has_lanes = not (self._loss_takes_model or torch.is_autocast_enabled("cpu"))
+        if has_lanes and size > _SMALL_ON_CPU and torch.get_num_threads() > 1:
+            most = max(1, _SIDE_BY_SIDE // size)
+            for layout in (True, False) if has_images else (False,):
+                yield partial(SideBySide, one, shapes, flat, self._loss, self._lanes, most, layout)
+        if has_images:
+            yield partial(ChannelsLast, one, shapes)
 
     def _size(self, state: Tensor, batch: Batch) -> int | None:
         """The number of values that a worker's gradient needs.
@@ -197,6 +254,12 @@ class StepGradients:
             loss = self._pure.at(weights, self._pure.state(state), batch)
         reached = {id(leaf) for leaf in graph_leaves(loss) if leaf is not None}
         return self._flat.dimension + sum(saved) if reached == set(map(id, weights)) else None
+
+
+def _in_dense_layers(flat: FlatModel) -> int:
+    layers = (layer for layer in flat.module.modules() if isinstance(layer, torch.nn.Linear))
+    dense = {id(weight) for layer in layers for weight in layer.parameters()}
+    return sum(weight.numel() for weight in flat.weights if id(weight) in dense)
 
 
 def _flat_copy(tensors: list[Tensor], device: torch.device | str) -> Tensor:

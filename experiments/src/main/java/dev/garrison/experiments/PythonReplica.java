@@ -127,12 +127,7 @@ final class PythonReplica {
     }
     return caller.call(python -> {
       request.write(python, List.of());
-      List<float[]> answer = new ArrayList<>();
-      for (int k = 0; k < rows.length; k++) {
-        Collections.addAll(
-            answer, rows[k].dimension() > 0 ? rows[k].values() : weights.get(), tails[k]);
-      }
-      python.readRows(answer.toArray(float[][]::new));
+      python.readRowsWithTails(Row.valuesOf(rows), tails, weights);
       return tails;
     });
   }

@@ -17,6 +17,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * The JVM's end of {@code connection.py}, which describes the format: a socket for numbers and
@@ -30,6 +31,7 @@ public final class PythonConnection implements Closeable {
 
   private final FloatBuffer ring;
   private final int slotLength;
+  private final SharedRows shared = new SharedRows();
   private final SocketChannel socket;
   private final DataInputStream in;
   private final DataOutputStream out;
@@ -91,6 +93,29 @@ public final class PythonConnection implements Closeable {
         }
       }
     }
+  }
+
+  /**
+   * Reads an answer that has rows, each followed by a few further values. It begins with the file
+   * that holds the rows and their length, or with an empty text if the rows travel too.
+   *
+   * @param rows an empty one is not wanted
+   * @param spare gives room for a row that is not wanted
+   */
+  public void readRowsWithTails(float[][] rows, float[][] tails, Supplier<float[]> spare)
+      throws IOException {
+    String file = readText();
+    if (!file.isEmpty()) {
+      shared.read(Path.of(file), readInt(), rows);
+      readRows(tails);
+      return;
+    }
+    float[][] all = new float[2 * rows.length][];
+    for (int k = 0; k < rows.length; k++) {
+      all[2 * k] = rows[k].length > 0 ? rows[k] : spare.get();
+      all[2 * k + 1] = tails[k];
+    }
+    readRows(all);
   }
 
   /** Discards the values of one message. */

@@ -1,0 +1,41 @@
+package dev.garrison.aggregators.python;
+
+import dev.garrison.aggregators.kernels.Helpers;
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The file into which {@code shared_rows.py} has a step's gradients written. Not thread-safe. */
+final class SharedRows {
+  private FloatBuffer values = FloatBuffer.allocate(0);
+
+  /**
+   * Copies the file's first rows, with the help of other threads.
+   *
+   * @param file the same at each call
+   * @param length of each of the file's rows
+   * @param rows have that length, or are empty if they are not wanted
+   */
+  void read(Path file, int length, float[][] rows) throws IOException {
+    if (values.capacity() < rows.length * length) {
+      try (FileChannel channel = FileChannel.open(file)) {
+        values =
+            channel
+                .map(FileChannel.MapMode.READ_ONLY, 0, channel.size())
+                .order(ByteOrder.nativeOrder())
+                .asFloatBuffer();
+      }
+    }
+    AtomicInteger next = new AtomicInteger();
+    Helpers.share(
+        rows.length,
+        () -> {
+          for (int k = next.getAndIncrement(); k < rows.length; k = next.getAndIncrement()) {
+            values.get(k * length, rows[k]);
+          }
+        });
+  }
+}
