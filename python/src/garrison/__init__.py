@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from garrison._bridge.adversary_view import AdversaryView
 from garrison._bridge.attack import Attack
-from garrison._bridge.notes import note
+from garrison._bridge.notes import exclude, note
 from garrison._bridge.rule import PreAggregator, Rule
 from garrison._bridge.server_view import ServerView, TrustedExamples
 from garrison._bridge.tensor_parts import takes_tensors
@@ -44,6 +44,7 @@ __all__ = [
     "Vote",
     "advise",
     "compare",
+    "exclude",
     "leaderboard",
     "note",
     "redteam",

@@ -103,10 +103,13 @@ class Callbacks:
     def _asked_views(self, part: Part) -> set[str]:
         return set() if self.views is None else part.views
 
-    def _views(self, part: Part, jvm: Connection, step: int) -> AbstractContextManager[Any]:
+    def _views(
+        self, part: Part, jvm: Connection, step: int, workers: Sequence[int]
+    ) -> AbstractContextManager[Any]:
         if self.views is None or not part.views:
             return nullcontext({})
-        return self.views.during_call(part.name, jvm, step, self.device_of(part))
+        weighed = workers if "weights" in part.views else ()
+        return self.views.during_call(part.name, jvm, step, self.device_of(part), weighed)
 
     def _apply(self, part: Part, jvm: Connection, is_rule: bool, is_trial: bool) -> None:
         step, seed, length, f = (jvm.read_int() for _ in range(4))
@@ -115,11 +118,14 @@ class Callbacks:
         workers = jvm.read_ints()
         given = self.read_rows(part, jvm, len(workers), length)
         reason = "left no row"
-        notes = Notes(workers)
+        notes = Notes(workers, takes_exclusions=True)
 
         def use(function: Any) -> Any:
             nonlocal reason
             offered = {"f": f, "workers": list(workers), **views}
+            if "weights" in offered:
+                # The function may change them, and a check may call it again
+                offered["weights"] = offered["weights"] * 1
             asked = part.keywords | self._asked_views(part)
             try:
                 # Attacks send huge values on purpose
@@ -139,7 +145,7 @@ class Callbacks:
             return part.unwritten.around(lambda: use(function), values, given)
 
         try:
-            with self._views(part, jvm, step) as views:
+            with self._views(part, jvm, step, workers) as views:
                 result, memory = self.call(part, checked, given.state, seed, step)
         except Exception as error:
             # A rule may not expect a trial's attack, or the rows of a rate that is far too high
@@ -151,6 +157,10 @@ class Callbacks:
             given.answer(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
         elif is_rule:
             given.answer(jvm, [*notes.message, "ok"], result, memory)
+        elif notes.has_exclusions:
+            raise GarrisonError(
+                f"{part.name}: only a rule can call exclude; a pre-aggregator returns fewer rows"
+            )
         else:
             senders = [workers[k] for k in _origins(part, result, given)]
             given.answer(jvm, [*notes.message, "ok", senders], result, memory)

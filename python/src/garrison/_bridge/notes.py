@@ -1,6 +1,7 @@
-"""Collects the numbers that a rule or an attack notes. PythonNotes.java receives them."""
+"""Collects what a rule or an attack reports. PythonNotes.java and PythonPart.java receive it."""
 
 import re
+import reprlib
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -34,10 +35,28 @@ def note(name: str, value: Any) -> None:
         notes.add(name, value)
 
 
+def exclude(rows: Any) -> None:
+    """Says from within a rule which of its rows have no part in the result.
+
+    `rows` has their numbers in the matrix that the rule got, or True for each of them and False
+    for each other one. Several calls add up. This changes no result: the rule itself must leave
+    those rows out. A call from an attack, from another thread or outside Garrison does nothing.
+    """
+    if (notes := _current.get()) is not None:
+        notes.exclude(rows)
+
+
 class Notes:
     """The notes for one request of the JVM."""
 
-    def __init__(self, row_workers: Sequence[int], other_workers: Sequence[int] = ()) -> None:
+    def __init__(
+        self,
+        row_workers: Sequence[int],
+        other_workers: Sequence[int] = (),
+        takes_exclusions: bool = False,
+    ) -> None:
+        self._takes_exclusions = takes_exclusions
+        self.has_exclusions = False
         self._row_workers = list(row_workers)
         self._known = {*row_workers, *other_workers}
         self._is_repeated = False
@@ -73,8 +92,30 @@ class Notes:
         bits = numbers.reshape(-1).view(np.int64).tolist()
         self.message += ["note", name, workers, *bits]
 
+    def exclude(self, rows: Any) -> None:
+        # An attack may try its rows on the user's rule
+        if self._takes_exclusions:
+            self.has_exclusions = True
+            self.message += ["excluded", _row_numbers(rows, len(self._row_workers))]
+
 
 _current: ContextVar[Notes | None] = ContextVar("notes", default=None)
+
+
+def _row_numbers(rows: Any, count: int) -> list[int]:
+    listed = list(rows) if isinstance(rows, set | frozenset | Iterator) else rows
+    expected = f"exclude: expected numbers of rows from 0 to {count - 1}, or {count} booleans"
+    try:
+        given = np.atleast_1d(_without_tensors(listed))
+    except ValueError as error:
+        raise GarrisonError(expected) from error
+    if given.dtype == bool and given.shape == (count,):
+        given = np.flatnonzero(given)
+    if not given.size:
+        return []
+    if given.ndim > 1 or given.dtype.kind not in "iu" or given.min() < 0 or given.max() >= count:
+        raise GarrisonError(f"{expected}, got {reprlib.repr(given.tolist())}")
+    return [int(row) for row in given]
 
 
 def _doubles(name: str, value: Any) -> NDArray[np.float64]:

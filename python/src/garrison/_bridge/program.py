@@ -6,7 +6,7 @@ import signal
 import subprocess
 import sys
 import threading
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from typing import IO, Any
 
@@ -40,13 +40,6 @@ class Program:
         self.shown: Callable[[str], str] = str
         """Rewrites a line of its standard output for the console only."""
 
-    @classmethod
-    def tool(cls, main: str, *words: str) -> None:
-        """Runs a Java class of the tools that has no verb, and makes no requests."""
-        program = cls([])
-        program._command = ["bash", "-p", str(home() / "bin/launch"), "tools", main, *words]
-        program.run(lambda *_: None)
-
     def run(self, answer: Callable[[str, Connection], None]) -> bool:
         """Answers its requests until it ends. False if it ended with a negative verdict."""
         try:
@@ -58,10 +51,11 @@ class Program:
                 self._lend_rows(self._spare, answer)
             raise
         finally:
-            if self._spare is not None:
-                self._spare.close()
+            self._close_spare()
             self._finish()
-        status = self._status()
+        return self._verdict(self._status())
+
+    def _verdict(self, status: int | None) -> bool:
         if self._interrupted:
             raise KeyboardInterrupt
         if status == 0 or (status == 1 and self.text and not self._errors):
@@ -72,10 +66,20 @@ class Program:
     def _serve(self, jvm: Connection, answer: Callable[[str, Connection], None]) -> None:
         with closing(jvm):
             while True:
-                if (request := jvm.read_text()) == "spare":
-                    self._spare = Connection(jvm.write, self._is_alive)
-                else:
-                    answer(request, jvm)
+                self._answer(jvm.read_text(), jvm, answer)
+
+    def _answer(
+        self, request: str, jvm: Connection, answer: Callable[[str, Connection], None]
+    ) -> None:
+        if request == "spare":
+            self._spare = Connection(jvm.write, self._is_alive)
+        else:
+            answer(request, jvm)
+
+    def _close_spare(self) -> None:
+        if self._spare is not None:
+            self._spare.close()
+            self._spare = None
 
     def _lend_rows(self, spare: Connection, answer: Callable[[str, Connection], None]) -> None:
         """Lets a run that has failed save the state that lies in PyTorch's memory."""
@@ -103,25 +107,33 @@ class Program:
             )
         except OSError as error:
             raise GarrisonError(f"garrison cannot be started: {error}; install it again") from error
+        self._start_readers()
+
+    def _start_readers(self) -> None:
+        assert self._process
         for read, pipe in (self._out, self._process.stdout), (self._err, self._process.stderr):
-            self._readers.append(threading.Thread(target=read, args=[pipe], daemon=True))
+            self._readers.append(
+                threading.Thread(target=self._read, args=[read, pipe], daemon=True)
+            )
             self._readers[-1].start()
 
-    def _out(self, pipe: IO[str]) -> None:
+    def _read(self, read: Callable[[Iterable[str]], None], pipe: IO[str]) -> None:
         with pipe:
-            for given in map(self._translate, pipe):
-                line = with_keywords(given) if _PROSE.match(given) else given
-                self.text += line
-                print(self.shown(line), end="", flush=True)
+            read(pipe)
 
-    def _err(self, pipe: IO[str]) -> None:
-        with pipe:
-            for line in map(with_keywords, pipe):
-                # An error is the last thing that it says, and may have several lines
-                if self._errors or line.startswith("error: "):
-                    self._errors.append(line.removeprefix("error: ").rstrip())
-                else:
-                    print(line, end="", file=sys.stderr, flush=True)
+    def _out(self, lines: Iterable[str]) -> None:
+        for given in map(self._translate, lines):
+            line = with_keywords(given) if _PROSE.match(given) else given
+            self.text += line
+            print(self.shown(line), end="", flush=True)
+
+    def _err(self, lines: Iterable[str]) -> None:
+        for line in map(with_keywords, lines):
+            # An error is the last thing that it says, and may have several lines
+            if self._errors or line.startswith("error: "):
+                self._errors.append(line.removeprefix("error: ").rstrip())
+            else:
+                print(line, end="", file=sys.stderr, flush=True)
 
     def _status(self) -> int | None:
         return self._process.poll() if self._process else None

@@ -22,7 +22,8 @@ class Rule(Served):
     `spec` may also be a function or a callable object, or a list of those and names that ends with
     the rule. A function gets the finite rows as a NumPy matrix, and returns one row, or a matrix
     if it is a pre-aggregator. If it has a parameter `f`, that is the declared f less the number of
-    rows that were not finite. A parameter `workers` gets a list with each row's worker.
+    rows that were not finite. A parameter `workers` gets a list with each row's worker. In a
+    simulation, a parameter `weights` without a default gets each row's weight.
     """
 
     _KIND = "rule"

@@ -1,7 +1,7 @@
 """What a rule in Python sees of the server. ServerAnswers.java answers its questions."""
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
@@ -13,8 +13,8 @@ from garrison._bridge.connection import Connection
 from garrison._bridge.step_view import Answer, Shapes, StepView, slices
 from garrison._bridge.tensor_rows import TensorRows
 
-VIEWS = "server", "trusted"
-"""The parameters that ask for a view, in the order in which PythonNeeds.java reads them."""
+VIEWS = "server", "trusted", "weights"
+"""The parameters that only a run can fill, in the order in which PythonNeeds.java reads them."""
 
 
 class ServerView(StepView):
@@ -115,14 +115,20 @@ class ServerViews:
 
     @contextmanager
     def during_call(
-        self, name: str, jvm: Connection, step: int, device: Any
+        self, name: str, jvm: Connection, step: int, device: Any, weighed: Sequence[int]
     ) -> Iterator[dict[str, Any]]:
-        """Yields the views by the names of their parameters. Without a device, they give arrays."""
+        """Yields the views by the names of their parameters. Without a device, they give arrays.
+
+        `weighed` are the workers whose weights the part asks for.
+        """
         rows = self.rows() if self.rows else TensorRows(self.shapes())
         server = ServerView(name, jvm, self.answer, step, rows.shapes, rows)
         server._device = device
         try:
-            yield {"server": server, "trusted": TrustedExamples(server)}
+            views: dict[str, Any] = {"server": server, "trusted": TrustedExamples(server)}
+            if weighed:
+                views["weights"] = server._shown(server._ask("weights", list(weighed))[1])
+            yield views
             # Raise any failure of a question that the rule caught, since the JVM still waits
             server._connection()
         finally:

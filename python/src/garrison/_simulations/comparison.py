@@ -1,34 +1,34 @@
 """Red-teams several defences on equal seeds. CompareDefences.java makes the tables."""
 
-import io
 import os
 import re
-import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import redirect_stderr, redirect_stdout
+from contextlib import closing
 from dataclasses import dataclass, field
+from numbers import Integral
 from pathlib import Path
 from typing import Any
 
 from garrison._bridge.functions import Functions
-from garrison._bridge.program import Program
-from garrison._errors import GarrisonError
+from garrison._errors import GarrisonError, extra
 from garrison._paths import local_path
 from garrison._simulations import curves
-from garrison._simulations.caveats import WithoutRepeats
+from garrison._simulations.grid import COMMON, Cell, Team, assignments, expand
 from garrison._simulations.reports import RedTeam, csv_rows
-from garrison._simulations.simulation import check_redteam, new_folder, redteam
+from garrison._simulations.simulation import new_folder
+from garrison._simulations.stages import Stages
+from garrison._simulations.teams import Study, Teams, Workers
 
-# Other values of these would leave nothing to pair
-_COMMON = "attacks", "evaluate", "metric", "report_dir", "seed", "seeds", "test"
-_NAMING = "defence", "minus"
 # The attacks that are, or include, the run without an attack
 _HAS_CLEAN_RUN = re.compile(r"(^|,)\s*(none|all|standard(-\d+)?)\s*(,|$)")
 
 
 @dataclass(frozen=True)
 class Comparison:
-    """The findings of `compare`. Each list of rows fits `pandas.DataFrame`."""
+    """The findings of `compare`.
+
+    Each list of rows fits `pandas.DataFrame`, and its rows begin with the value of each axis.
+    """
 
     scores: list[dict[str, Any]] = field(repr=False)
     """A row for each `defence`, `attack` and `score`, with the `mean` and its 95% interval."""
@@ -37,18 +37,23 @@ class Comparison:
     latex: str = field(repr=False)
     """The summary, with a column for each defence, as a LaTeX table."""
     red_teams: dict[str, RedTeam] = field(repr=False)
-    """Each defence's own findings, by its name."""
+    """Each defence's own findings, by its name, or in a grid by a name like `"median, f=2"`."""
     folder: Path
-    """It has `summary`, `scores` and `differences`, each as `.csv`, `.tex` and `.txt`."""
+    """It has `summary`, `scores`, `differences` and `detection` as `.csv`, `.tex` and `.txt`."""
     history: list[dict[str, Any]] = field(default_factory=list, repr=False)
     """A row for each evaluation, with its `defence`, `attack`, `seed`, `step`, and the scores."""
+    detection: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """Rows like those of `scores`, for the shares `rejected-liars` and `rejected-honest`."""
+    tuning: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """A row for each tried candidate, with its `validation` score and whether it was `chosen`."""
+    _keys: dict[str, dict[str, Any]] = field(default_factory=dict, repr=False)
 
     def read_notes(self) -> list[dict[str, Any]]:
         """Reads from the folder what rules and attacks gave to `note`.
 
         A row has the run as in `history`, and the columns of `plugin-notes.csv`.
         """
-        return _of_defences({name: team.read_notes() for name, team in self.red_teams.items()})
+        return _joined(self.red_teams, self._keys, RedTeam.read_notes)
 
     def plot(
         self,
@@ -57,8 +62,10 @@ class Comparison:
         metric: str | None = None,
         width: str | None = None,
         spread: str = "ci",
+        x: str | Sequence[str] = (),
+        where: Mapping[str, Any] | None = None,
     ) -> Path:
-        """Draws the folder's curves: a panel for each attack, and a line for each defence.
+        """Draws a line for each defence, and a panel for each attack and point of the grid.
 
         It writes PDF, PNG, SVG and the numbers as CSV. It returns `file` if that has one of these
         endings, and otherwise the PDF.
@@ -66,11 +73,33 @@ class Comparison:
         Args:
             file: Where the figure goes.
             metric: A score of `history` like `"attack-success"`, or `"note:NAME"`. By default, it
-                is the accuracy, or the loss if there is none.
+                is the accuracy, or the loss if there is none. With `x`, it may also be a score of
+                `detection`.
             width: A length like `"8.5cm"`, for a paper. The figure then has no title and caption.
             spread: The band over the seeds: `"ci"` for the 95% interval, or `"sd"`.
+            x: One or more axes like `"f"`, along which the final score is drawn. By default, the
+                lines go along the steps.
+            where: The only value to show of some axes, of `attack` or of `defence`. The attack may
+                be `"worst"`, which is the default with `x`, or `"each"`.
         """
-        return curves.plot(self.folder, self.history, file, metric, width, spread)
+        figure = curves.against([x] if isinstance(x, str) else x, where or {})
+        return curves.plot(self.folder, self.history, file, metric, width, spread, figure)
+
+    def heat_map(
+        self,
+        file: str | os.PathLike[str],
+        *,
+        x: str = "attack",
+        metric: str | None = None,
+        width: str | None = None,
+        where: Mapping[str, Any] | None = None,
+    ) -> Path:
+        """Draws the mean final scores, with a column for each value of the axis `x`.
+
+        Each defence has a row for each setting of the other axes. The rest is as for `plot`.
+        """
+        figure = curves.heat_map(x, where or {})
+        return curves.plot(self.folder, self.history, file, metric, width, "ci", figure)
 
 
 def compare(
@@ -82,16 +111,24 @@ def compare(
     percent: bool = False,
     spread: str | None = None,
     bold: bool = False,
+    tune: Mapping[str, Any] | None = None,
+    processes: int | None = None,
     **options: Any,
 ) -> Comparison:
     """Runs `redteam` on each defence, and prints the scores' intervals and paired differences.
 
     `defences` is a list of what `Rule` takes, or a dictionary of those by their names for the
     tables. There, a defence may also be a dictionary of options, which without an `aggregator` is
-    the recommended defence, and which may have its own `loss` and `client`. The other arguments are
-    those of `redteam`, but by default there are three seeds, the attacks are `"standard"`, and the
-    plain average runs only if it is listed. Each defence also runs without an attack, and all are
-    checked before the first run.
+    the recommended defence, and which may have its own `loss`, `client` and `tune`. The other
+    arguments are those of `redteam`, but by default there are three seeds, the attacks are
+    `"standard"`, and the plain average runs only if it is listed. Each defence also runs without an
+    attack, and all are checked before the first run.
+
+    A list for an option that takes one value, like `f=[1, 2]`, is an axis, and each defence runs
+    at every combination of the axes. `tune` has lists of values by option, like `{"lr": [0.1, 1]}`.
+    At each combination, a defence gets those with the best validation score under its worst attack.
+    `tune` may also have its own `seeds` (1) and its share for `validation` (0.1). `processes` is
+    the number of red teams that run at once, each in a Python process of its own.
 
     In the summary, `percent` gives percentages, and `bold` marks each row's best defence. `spread`
     is `"sd"` for standard deviations, or `"ci"` for 95% confidence intervals, which is the default.
@@ -100,34 +137,65 @@ def compare(
         raise GarrisonError(f'spread: expected "ci" or "sd", got {spread!r}')
     if options.get("aggregator") is not None:
         raise GarrisonError("aggregator: compare takes several; put it into defences")
+    count = 1 if processes is None else processes
+    if not isinstance(count, Integral) or count < 1:
+        raise GarrisonError(f"processes: expected an integer >= 1, got {processes!r}")
     named = {name: _options(name, defence) for name, defence in _named(defences).items()}
     given = options.pop("report_dir", None) or new_folder("comparison")
     folder = local_path("report_dir", given).absolute()
     common: dict[str, Any] = {"attacks": "standard", "seeds": 3, "no_control": True} | options
-    common["attacks"] = _with_clean_run(common["attacks"])
-    arguments = {
-        name: {"loss": loss, "report_dir": folder / str(k)} | common | own
-        for k, (name, own) in enumerate(named.items(), 1)
-    }
-    _check_later_ones(model, datasets, arguments)
-    red_teams = _run_all(model, datasets, arguments)
-    (folder / "defences.txt").write_text("".join(f"{name}\n" for name in named), "utf-8")
+    common |= {"attacks": _with_clean_run(common["attacks"]), "loss": loss, "tune": tune}
+    cells = expand(folder, named, common)
+    count = min(count, sum(len(cell.candidates) for cell in cells))
+    is_logged = count > 1 or any(cell.point or cell.tuning_arguments for cell in cells)
+    study = Study(model, datasets, cells, is_logged)
     wanted = {"--percent": percent, f"--spread={spread}": spread, "--bold": bold}
-    style = [word for word, is_given in wanted.items() if is_given]
-    Program.tool("dev.garrison.compare.redteam.CompareDefences", str(folder), *style)
-    beside = "standard deviations" if spread == "sd" else "95% intervals"
-    print(f"Means over the seeds, with their {beside}:")
-    print((folder / "summary.txt").read_text("utf-8"))
-    rates = (f"{name}: {team.verdict[0]['rate']}" for name, team in red_teams.items())
-    print(f"Learning rates: {'; '.join(rates)}\n")
-    if len(named) > 1:
-        print("Differences over equal seeds:")
-        print((folder / "differences.txt").read_text("utf-8"))
-    print(f"The tables are in {folder}, as CSV and LaTeX.")
-    scores, differences = (_rows(folder / k, named) for k in ("scores.csv", "differences.csv"))
+    with closing(_workers(study, count)) as workers:
+        stages = Stages(study, workers, folder)
+        stages.check()
+        tuning, teams = stages.tune()
+        red_teams = stages.make(teams)
+        stages.report([word for word, is_given in wanted.items() if is_given], spread)
+    scores, differences, detection = (
+        _rows(folder / f"{name}.csv", cells) for name in ("scores", "differences", "detection")
+    )
+    keys = {cell.name: cell.keys for cell in cells}
+    history = _joined(red_teams, keys, lambda team: team.history)
     latex = (folder / "summary.tex").read_text("utf-8")
-    history = _of_defences({name: team.history for name, team in red_teams.items()})
-    return Comparison(scores, differences, latex, red_teams, folder, history)
+    found = Comparison(
+        scores, differences, latex, red_teams, folder, history, detection, tuning, keys
+    )
+    _print(found, cells, teams, "standard deviations" if spread == "sd" else "95% intervals")
+    return found
+
+
+def _workers(study: Study, count: int) -> Workers:
+    if count == 1:
+        return Teams(study)
+    with extra("torch"):
+        from garrison._simulations.processes import Processes
+    return Processes(study, count)
+
+
+def _print(found: Comparison, cells: list[Cell], teams: list[Team], spread: str) -> None:
+    def table(title: str, name: str) -> None:
+        print(title, (found.folder / f"{name}.txt").read_text("utf-8"), sep="\n")
+
+    table(f"Means over the seeds, with their {spread}:", "summary")
+    if any(row["mean"] for row in found.detection):
+        table("Shares of the rows that a defence left out whole:", "detection")
+    is_grid = bool(cells[0].point)
+    start, between = ("\n  ", "\n  ") if is_grid else (" ", "; ")
+    rates = (f"{name}: {team.verdict[0]['rate']}" for name, team in found.red_teams.items())
+    chosen = ((cells[team.cell], cells[team.cell].candidates[team.candidate]) for team in teams)
+    tuned = [f"{cell.name}: {', '.join(assignments(own))}" for cell, own in chosen if own]
+    if tuned:
+        print(f"Tuned on validation examples:{start}{between.join(tuned)}\n")
+    if not all(cell.candidates[0].keys() & {"lr", "learning_rate"} for cell in cells):
+        print(f"Learning rates:{start}{between.join(rates)}\n")
+    if found.differences and not is_grid:
+        table("Differences over equal seeds:", "differences")
+    print(f"The tables are in {found.folder}, as CSV and LaTeX.")
 
 
 def _with_clean_run(attacks: Any) -> Any:
@@ -140,60 +208,32 @@ def _with_clean_run(attacks: Any) -> Any:
     return ["none", *listed] if listed else listed
 
 
-def _check_later_ones(model: Any, datasets: Any, arguments: Mapping[str, dict[str, Any]]) -> None:
-    """The first red team checks itself when it begins. The runs will repeat what a check says."""
-    later = list(arguments)[1:]
-    if later:
-        print(f"Checking {len(arguments)} defences", flush=True)
-    for name in later:
-        if (error := _refusal(model, datasets, arguments[name])) is None:
-            continue
-        # A mistake in the common arguments is no defence's own
-        others = (own for other, own in arguments.items() if other != name)
-        if all(str(_refusal(model, datasets, own)) == str(error) for own in others):
-            raise error
-        raise GarrisonError(f'defence "{name}": {error}') from error
-
-
-def _refusal(model: Any, datasets: Any, arguments: dict[str, Any]) -> GarrisonError | None:
-    try:
-        with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
-            check_redteam(model, datasets, **arguments)
-    except GarrisonError as error:
-        return error
-    return None
-
-
-def _run_all(
-    model: Any, datasets: Any, arguments: Mapping[str, dict[str, Any]]
-) -> dict[str, RedTeam]:
-    red_teams: dict[str, RedTeam] = {}
-    said: set[str] = set()
-    for k, (name, own) in enumerate(arguments.items(), 1):
-        print(f"Defence {k} of {len(arguments)}: {name}", flush=True)
-        out: Any = WithoutRepeats(sys.stdout, said)
-        err: Any = WithoutRepeats(sys.stderr, said)
-        with redirect_stdout(out), redirect_stderr(err):
-            red_teams[name] = redteam(model, datasets, **own)
-        print()
-    return red_teams
-
-
-def _of_defences(rows: Mapping[str, list[dict[str, Any]]]) -> list[dict[str, Any]]:
+def _joined(
+    red_teams: Mapping[str, RedTeam],
+    keys: Mapping[str, dict[str, Any]],
+    read: Callable[[RedTeam], list[dict[str, Any]]],
+) -> list[dict[str, Any]]:
     """Joins the red teams' rows, without those of their controls."""
     return [
-        {"defence": name} | {key: value for key, value in row.items() if key != "rule"}
-        for name, own in rows.items()
-        for row in own
+        keys.get(name, {"defence": name}) | {k: value for k, value in row.items() if k != "rule"}
+        for name, team in red_teams.items()
+        for row in read(team)
         if row["rule"] == "defence"
     ]
 
 
-def _rows(file: Path, named: Mapping[str, Any]) -> list[dict[str, Any]]:
-    rows = csv_rows(file, _NAMING)
+def _rows(file: Path, cells: list[Cell]) -> list[dict[str, Any]]:
+    """Reads a table, with the defences' names and the axes' values as they were given."""
+    names = {cell.defence: cell.defence for cell in cells}
+    given: dict[str, dict[str, Any]] = {"defence": names, "minus": names}
+    for axis in cells[0].point:
+        given[axis] = {cell.point[axis].label: cell.point[axis].shown for cell in cells}
+    rows = csv_rows(file, given)
     for row in rows:
-        # The file keeps a spreadsheet from taking a name like "+nnm" for a formula
-        row |= {k: row[k].removeprefix("'") for k in row.keys() & _NAMING if row[k] not in named}
+        for key in row.keys() & given:
+            # The file keeps a spreadsheet from taking a name like "+nnm" for a formula
+            text = row[key] if row[key] in given[key] else row[key].removeprefix("'")
+            row[key] = given[key][text]
     return rows
 
 
@@ -214,6 +254,6 @@ def _named(defences: Any) -> dict[str, Any]:
 
 def _options(name: str, defence: Any) -> dict[str, Any]:
     own = dict(defence) if isinstance(defence, Mapping) else {"aggregator": defence}
-    for option in own.keys() & _COMMON:
+    for option in own.keys() & COMMON:
         raise GarrisonError(f"{name}: all defences have the same {option}; give it to compare")
     return own

@@ -22,8 +22,9 @@ _REASONS = {
         "experiment experiment_args dataset label schema site_data test_data check_data"
     ),
     "this Python process computes all gradients; leave it out": (
-        "server sites listen peers mpi transport processes on end_with_stdin"
+        "server sites listen peers mpi transport on end_with_stdin"
     ),
+    "only compare spreads its runs over processes": "processes",
     "give the options themselves": "config from",
     "it prints a page, so use the command garrison": "help version list describe",
     'add the penalty with an optimizer like "sgdw"': "l1_regularize l2_regularize",

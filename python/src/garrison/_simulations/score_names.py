@@ -7,6 +7,7 @@ STANDARD = re.compile("(balanced-)?accuracy|loss|auc|average-precision|worst-rec
 # Evaluations and histories use these names for other things
 RESERVED = re.compile(
     "step|seed|rule|attack|defence|useless|epsilon|groups|skipped|top1-X-acc|exact-floor"
+    "|rejected-liars|rejected-honest"
     "|(attack|baseline|best|certified|least|pooled|precision|recall|unsuspected|validation"
     "|worst-site)-.*"
 )

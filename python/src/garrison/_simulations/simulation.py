@@ -5,7 +5,7 @@ import re
 import shutil
 import sys
 import tempfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +21,7 @@ from garrison._simulations.reports import Advice, RedTeam, Simulation
 from garrison._simulations.task import Function, Task
 from garrison._sites.model.description import refuse_sharded
 
+Launch = Callable[[Sequence[str], Callable[[str], str]], Program]
 # From the refusal of CodeChanges.java
 _OUTDATED = re.compile("the run there was finished before .* changed")
 
@@ -140,6 +141,10 @@ def redteam(
         model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn, client, evaluate
     )
     passed, text, *_ = _run("redteam", task, options, Functions(), variables=variables)
+    return read_redteam(folder, passed, text)
+
+
+def read_redteam(folder: Path, passed: bool, text: str) -> RedTeam:
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
     scores = reports.csv_rows(folder / "redteam-scores.csv", texts=("worst_class", "worst_site"))
     result = reports.result_line(text)[0]
@@ -149,10 +154,13 @@ def redteam(
     return RedTeam(passed, result, attacks, report, text, scores, history, verdict)
 
 
-def check_redteam(model: Any, datasets: Any, **arguments: Any) -> None:
-    """Refuses what `redteam` would refuse before its first run, and writes nothing."""
-    task = Task(model, datasets, *(arguments.pop(name, None) for name in Task._fields[2:]))
-    _run("redteam", task, arguments, Functions(), variables={"GARRISON_PYTHON_CHECK": "1"})
+def run_redteam(
+    model: Any, datasets: Any, arguments: Mapping[str, Any], launch: Launch
+) -> tuple[bool, str]:
+    """Gives the arguments of `redteam` to another program. Returns its verdict and output."""
+    options = dict(arguments)
+    task = Task(model, datasets, *(options.pop(name, None) for name in Task._fields[2:]))
+    return _run("redteam", task, options, Functions(), launch=launch)[:2]
 
 
 def advise(
@@ -241,6 +249,7 @@ def _run(
     functions: Functions,
     translate: Callable[[str], str] = str,
     variables: Mapping[str, str] | None = None,
+    launch: Launch = Program,
 ) -> tuple[bool, str, Any, Outcome | None]:
     """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
@@ -278,7 +287,7 @@ def _run(
         elif not workers.exports:
             # The trained model comes back as the run's export
             words += ["--export-dir", f"{scratch}/export"]
-        program = Program(words, lambda line: translate(cli.with_chosen_keywords(line, functions)))
+        program = launch(words, lambda line: translate(cli.with_chosen_keywords(line, functions)))
         if verb == "advise":
             # The ranking is read from the text, and has the specs
             program.shown = cli.with_own_names

@@ -24,6 +24,16 @@ _OWN_REMEDY = "use the model that the function gets, and build any optimizer wit
 _HASH_BEFORE: dict[str, str] = {}
 
 
+def stored_hash(reach: Reach) -> str:
+    """Returns the hash by which stored runs know a part."""
+    return _HASH_BEFORE.get(reach.hash, reach.hash)
+
+
+def count_as(reach: Reach, stored: str) -> None:
+    """Has a part count as one with another hash, since the user has not edited it."""
+    _HASH_BEFORE[reach.hash] = stored
+
+
 class TaskCode:
     """The model, functions and objects of one command."""
 
@@ -41,9 +51,7 @@ class TaskCode:
         self._task, self._options, self._functions = task, options, functions
         self._resumes = resumes
         self._reaches = self._follow()
-        self._hashes = {
-            name: _HASH_BEFORE.get(reach.hash, reach.hash) for name, reach in self._reaches.items()
-        }
+        self._hashes = {name: stored_hash(reach) for name, reach in self._reaches.items()}
 
     def _follow(self) -> dict[str, Reach]:
         """The examples' hash covers `collate_fn`, and that of `hashes` the model's weights."""
@@ -90,7 +98,7 @@ class TaskCode:
         """Keeps a log that the runs have filled from looking like an edit to the next command."""
         for name, reach in self._follow().items():
             if reach.hash != self._reaches[name].hash:
-                _HASH_BEFORE[reach.hash] = self._hashes[name]
+                count_as(reach, self._hashes[name])
 
     def refuse_client_of_given_model(self) -> None:
         """For a round that has left the copy as it was."""

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.garrison.compare.advise.Advise;
 import dev.garrison.compare.leaderboard.Leaderboard;
-import dev.garrison.compare.redteam.CompareDefences;
+import dev.garrison.compare.python.KeptProgram;
 import dev.garrison.compare.redteam.RedTeam;
 import dev.garrison.compare.sweep.Sweep;
 import dev.garrison.core.Ziggurat;
@@ -61,7 +61,7 @@ class ArchitectureTest {
         Advise.class,
         Leaderboard.class,
         RedTeam.class,
-        CompareDefences.class,
+        KeptProgram.class,
         SignSgd.class,
         Plot.class,
         Data.class,

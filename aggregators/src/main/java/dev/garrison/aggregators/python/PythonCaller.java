@@ -4,7 +4,9 @@ import com.google.common.base.Suppliers;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
@@ -28,6 +30,9 @@ public final class PythonCaller {
 
   private final PythonConnection connection;
   private Object loaded;
+
+  /** What Python has said of its current task, by its type. */
+  private final Map<Class<?>, Object> ofTask = new ConcurrentHashMap<>();
 
   /** Held while a message is under way. It guards the next two fields. */
   private final ReentrantLock wire = new ReentrantLock();
@@ -116,6 +121,33 @@ public final class PythonCaller {
         wire.lock();
       }
     }
+  }
+
+  /** Returns a fact about Python's model and data, for which only the first caller asks. */
+  public <T> T ofTask(Class<T> type, Call<T> question) {
+    // A thread that has the turn may be waiting for this one, so a known fact must not need it
+    Object known = ofTask.get(type);
+    return type.cast(known != null ? known : askOnce(type, question));
+  }
+
+  private synchronized Object askOnce(Class<?> type, Call<?> question) {
+    if (!ofTask.containsKey(type)) {
+      ofTask.put(type, call(question));
+    }
+    return ofTask.get(type);
+  }
+
+  /** Forgets the model and data, between two commands of one process. */
+  public synchronized void forgetTask() {
+    ofTask.clear();
+    loaded = null;
+    call(_ -> {
+      if (spare.isPresent()) {
+        spare.get().close();
+      }
+      spare = Optional.empty();
+      return spare;
+    });
   }
 
   /** Opens a second connection, through which a run can save its rows after Python has failed. */

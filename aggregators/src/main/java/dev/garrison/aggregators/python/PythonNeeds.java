@@ -2,6 +2,7 @@ package dev.garrison.aggregators.python;
 
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.Weights;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginSpec;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ public final class PythonNeeds {
           python.writeText(function);
           python.flush();
           List<Class<?>> types = new ArrayList<>();
-          for (Class<?> type : List.of(ServerParameters.class, TrustedGradient.class)) {
+          for (Class<?> type :
+              List.of(ServerParameters.class, TrustedGradient.class, Weights.class)) {
             if (python.readInt() != 0) {
               types.add(type);
             }

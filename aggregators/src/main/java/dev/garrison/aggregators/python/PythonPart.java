@@ -22,6 +22,9 @@ final class PythonPart {
   /** Python's status for an exception in a trial of a rate. */
   private static final String FAILED = "failed";
 
+  /** The word before the numbers of the rows that a rule has left out. Python expects no reply. */
+  private static final String EXCLUDED = "excluded";
+
   final PythonMemory memory;
   private final String name;
   private final int f;
@@ -104,6 +107,8 @@ final class PythonPart {
               throw new UserException(python.readText());
             } else if (status.equals(PythonNotes.REQUEST)) {
               PythonNotes.receive(python, proposals);
+            } else if (status.equals(EXCLUDED)) {
+              IntStream.of(python.readInts()).forEach(row -> proposals.exclude(finite[row]));
             } else {
               server.orElseThrow().answer(status, python, proposals);
             }

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.WorkerIds;
 import dev.garrison.core.ParameterRanges;
 import java.io.IOException;
@@ -15,6 +16,7 @@ record ServerAnswers(RuleContext context) {
   void answer(String question, PythonConnection python, Proposals proposals) throws IOException {
     switch (question) {
       case "worker-count" -> python.reply(new float[0], context.get(WorkerIds.class).count());
+      case "weights" -> writeWeights(python);
       case "shapes" -> writeShapes(python, proposals.dimension());
       case "rate" -> python.reply(new float[] {context.get(ServerParameters.class).rate()});
       default -> {
@@ -47,6 +49,16 @@ record ServerAnswers(RuleContext context) {
       }
       default -> throw new IllegalStateException("unknown question " + question);
     };
+  }
+
+  /** Reads some workers' ids, and replies with their weights. */
+  private void writeWeights(PythonConnection python) throws IOException {
+    int[] workers = python.readInts();
+    float[] weights = new float[workers.length];
+    for (int k = 0; k < workers.length; k++) {
+      weights[k] = (float) context.get(Weights.class).of(workers[k]);
+    }
+    python.reply(weights);
   }
 
   /** Describes a model that Python does not have itself. */

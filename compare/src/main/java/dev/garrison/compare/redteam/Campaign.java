@@ -31,8 +31,6 @@ import java.util.function.Supplier;
 
 /** One command: the defence's runs, its controls, its rivals, and the verdict. Not thread-safe. */
 final class Campaign {
-  /** Set by Python's {@code compare}, which checks all its defences before it runs the first. */
-  private static final String ONLY_CHECK = "GARRISON_PYTHON_CHECK";
 
   /** Set by Python's {@code redteam} to the folder before this one, if it chooses new folders. */
   private static final String PREVIOUS = "GARRISON_PYTHON_PREVIOUS";
@@ -83,7 +81,7 @@ final class Campaign {
    * @throws UserException if a run's options are wrong
    * @throws RunFailedException if a run failed
    */
-  int run() throws IOException {
+  int run(RedTeam.Extent extent) throws IOException {
     Path dir = plan.request().reportDir();
     Path previous = Optional.ofNullable(System.getenv(PREVIOUS)).map(Path::of).orElse(dir);
     try (KeptTrials kept = new KeptTrials(plan, () -> Setting.of(plan), true);
@@ -91,9 +89,13 @@ final class Campaign {
       RedTeamRun team =
           new RedTeamRun(
               plan, kept, Engine.of(typed), workers, judging, warnings, stop, Optional.empty());
-      if (System.getenv(ONLY_CHECK) != null) {
+      if (extent == RedTeam.Extent.CHECK) {
         team.check();
         return 0;
+      }
+      if (extent == RedTeam.Extent.TRIALS) {
+        team.makeTrials(List.of());
+        return stop.isAsked() ? Program.INTERRUPTED : 0;
       }
       try {
         team.makeTrials(KeptTrials.worstFirst(previous));

@@ -1,5 +1,6 @@
 package dev.garrison.compare.redteam;
 
+import com.google.common.collect.Multimaps;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.output.TextTable;
@@ -11,21 +12,15 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.files.Durable;
-import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.shortform.TypedNames;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Writes the tables of Python's {@code garrison.compare}, once its red teams are done. */
-public final class CompareDefences extends ConsoleProgram {
-  /** The file with a defence's name on each line. */
-  static final String NAMES = "defences.txt";
+public final class CompareDefences {
 
   private static final OptionSet OPTIONS = new OptionSet().with(EstimateStyle.OPTIONS);
   private static final Option<Boolean> BOLD = OPTIONS.flag("bold", "each row's best cells in bold");
@@ -33,13 +28,13 @@ public final class CompareDefences extends ConsoleProgram {
   private CompareDefences() {}
 
   /**
-   * Runs the program and ends the process with its status.
+   * Writes the tables, and returns the exit status.
    *
-   * @param words a folder whose {@code defences.txt} has a defence's name on each line; the red
-   *     team of line K is in its subfolder K. The options of the summary's style may follow
+   * @param words a folder with a {@link ComparisonFile}. The options of the summary's style may
+   *     follow
    */
-  public static void main(String[] words) {
-    System.exit(TypedNames.run(words, () -> write(Path.of(words[0]), options(words))));
+  public static int run(String... words) {
+    return TypedNames.run(words, () -> write(Path.of(words[0]), options(words)));
   }
 
   private static OptionValues options(String[] words) {
@@ -47,24 +42,40 @@ public final class CompareDefences extends ConsoleProgram {
   }
 
   private static int write(Path dir, OptionValues options) throws IOException {
-    List<String> names = Files.readAllLines(dir.resolve(NAMES));
-    List<Path> folders =
-        IntStream.rangeClosed(1, names.size()).mapToObj(k -> dir.resolve("" + k)).toList();
-    Comparison.warnOfOtherShards(folders);
+    ComparisonFile file = ComparisonFile.read(dir);
+    List<ComparisonFile.Team> teams = file.teams(false);
+    List<Path> folders = teams.stream().map(team -> dir.resolve(team.folder())).toList();
+    Multimaps.index(teams, ComparisonFile.Team::point)
+        .asMap()
+        .values()
+        .forEach(rivals ->
+            Comparison.warnOfOtherShards(
+                rivals.stream().map(team -> dir.resolve(team.folder())).toList()));
     Criterion metric = Comparison.metric(folders);
-    Map<String, List<Row>> redTeams = new LinkedHashMap<>();
+    List<DefenceTables.Results> results = new ArrayList<>();
     RunWarnings warnings = new RunWarnings();
-    for (int k = 0; k < names.size(); k++) {
+    for (ComparisonFile.Team team : teams) {
+      Path folder = dir.resolve(team.folder());
       for (RunWarnings.Warning found :
-          ScoresFile.read(folders.get(k)).map(ScoresFile::allWarnings).orElse(List.of())) {
-        String run = names.get(k) + (found.run().isEmpty() ? "" : ", " + found.run());
+          ScoresFile.read(folder).map(ScoresFile::allWarnings).orElse(List.of())) {
+        String name = file.axes().isEmpty() ? team.defence() : file.cell(team).toString();
+        String run = name + (found.run().isEmpty() ? "" : ", " + found.run());
         warnings.add(new RunWarnings.Warning(found.text(), run));
       }
-      redTeams.put(names.get(k), Comparison.rows(folders.get(k), metric));
+      results.add(
+          new DefenceTables.Results(team.point(), team.defence(), Comparison.rows(folder, metric)));
     }
     warnings.writeInto(dir);
-    DefenceTables tables = new DefenceTables(redTeams);
-    DefenceTables shown = DefenceTables.forPeople(redTeams);
+    List<String> axes = file.axes().stream().map(ComparisonFile::keyword).toList();
+    DefenceTables tables = DefenceTables.ofScores(axes, results, false);
+    DefenceTables shown = DefenceTables.ofScores(axes, results, true);
+    Durable.write(
+        dir.resolve("detection.csv"),
+        DefenceTables.ofRejections(axes, results, false).scores().in(TextTable.Format.CSV));
+    writeForPeople(
+        dir,
+        "detection",
+        DefenceTables.ofRejections(axes, results, true).summary(EstimateStyle.of(options), false));
     EstimateStyle style = EstimateStyle.of(options);
     if (style.percent() && !metric.isShare() && !metric.isOwn()) {
       System.err.println(
@@ -79,8 +90,8 @@ public final class CompareDefences extends ConsoleProgram {
     Durable.write(
         dir.resolve("differences.tex"),
         withoutEmpty(shown.differences()).in(TextTable.Format.LATEX));
-    if (names.size() > 1) {
-      SeedTables.tooFewForTests(redTeams.get(names.get(0)).get(0).trials().size())
+    if (!tables.differences().rows().isEmpty()) {
+      SeedTables.tooFewForTests(results.getFirst().rows().getFirst().trials().size())
           .ifPresent(note -> System.err.println("note: " + note));
     }
     return 0;
@@ -88,9 +99,14 @@ public final class CompareDefences extends ConsoleProgram {
 
   static void writeSummary(Path dir, EstimateTable data, EstimateTable table) throws IOException {
     Durable.write(dir.resolve("summary.csv"), data.in(TextTable.Format.CSV));
-    Durable.write(dir.resolve("summary.tex"), table.in(TextTable.Format.LATEX));
+    writeForPeople(dir, "summary", table);
+  }
+
+  private static void writeForPeople(Path dir, String name, EstimateTable table)
+      throws IOException {
+    Durable.write(dir.resolve(name + ".tex"), table.in(TextTable.Format.LATEX));
     String legend = table.legend().isEmpty() ? "" : "\n" + table.legend() + "\n";
-    Durable.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT) + legend);
+    Durable.write(dir.resolve(name + ".txt"), table.in(TextTable.Format.TEXT) + legend);
   }
 
   private static void write(Path dir, String name, TextTable data, TextTable table)

@@ -1,12 +1,12 @@
 package dev.garrison.compare.redteam;
 
-import com.google.common.collect.Lists;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.compare.sweep.results.CellRemarks;
 import dev.garrison.compare.sweep.results.EstimateStyle;
 import dev.garrison.compare.sweep.results.EstimateTable;
 import dev.garrison.compare.sweep.results.SeedTables;
+import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.runner.notes.AttackNotes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,13 +21,23 @@ import java.util.stream.Stream;
 
 /** Compares the red teams of several defences over their seeds. Immutable. */
 final class DefenceTables {
-  private static final String WORST = "worst";
+  /** Stands for each defence's own worst attack. */
+  static final String WORST = "worst";
+
   private static final String UNDER = "under ";
   private static final String SUCCESS = "attack-success";
+  private static final List<String> REJECTED =
+      List.of(EvaluationLine.REJECTED_LIARS, EvaluationLine.REJECTED_HONEST);
+
+  /** A defence's rows at one point of a grid, which has a value for each axis. */
+  record Results(List<String> point, String defence, List<Row> rows) {}
 
   /** What is measured of each defence: a score under an attack, or under its own worst one. */
-  private record Measure(String attack, String score) {
+  private record Measure(List<String> point, String attack, String score) {
     double of(Trial trial) {
+      if (REJECTED.contains(score)) {
+        return trial.model().scores().getOrDefault(score, Double.NaN);
+      }
       return score.equals(SUCCESS) ? trial.detail().success() : trial.last();
     }
 
@@ -44,42 +54,68 @@ final class DefenceTables {
     }
   }
 
+  private final List<String> axes;
   private final List<String> defences;
   private final Map<Measure, Map<String, Row>> measured = new LinkedHashMap<>();
 
   private final UnaryOperator<String> label;
 
-  /** Takes each defence's rows. The first defence is the one that is tested against the others. */
-  DefenceTables(Map<String, List<Row>> redTeams) {
-    this(redTeams, UnaryOperator.identity());
+  /**
+   * Returns the tables of the models' scores. The first defence is tested against the others.
+   *
+   * @param forPeople whether Python's attacks have their names in place of their specs
+   */
+  static DefenceTables ofScores(List<String> axes, List<Results> all, boolean forPeople) {
+    DefenceTables tables = new DefenceTables(axes, all, forPeople);
+    for (Results own : all) {
+      own.rows().forEach(row -> tables.add(own, row.attack(), row.metric().name(), row));
+      Row worst = Row.worstOf(own.rows());
+      tables.add(own, WORST, worst.metric().name(), worst);
+      own.rows().stream()
+          .filter(row -> row.rates(Detail::success).findAny().isPresent())
+          .forEach(row -> tables.add(own, row.attack(), SUCCESS, row));
+    }
+    return tables;
   }
 
-  /** Returns the tables with the names of Python's attacks in place of their specs. */
-  static DefenceTables forPeople(Map<String, List<Row>> redTeams) {
+  /** Returns those of the shares of rejected liars and honest workers, as far as runs have them. */
+  static DefenceTables ofRejections(List<String> axes, List<Results> all, boolean forPeople) {
+    DefenceTables tables = new DefenceTables(axes, all, forPeople);
+    for (Results own : all) {
+      for (Row row : own.rows()) {
+        REJECTED.stream()
+            .filter(score -> new Measure(own.point(), row.attack(), score).values(row).length > 0)
+            .forEach(score -> tables.add(own, row.attack(), score, row));
+      }
+    }
+    return tables;
+  }
+
+  private DefenceTables(List<String> axes, List<Results> all, boolean forPeople) {
+    this.axes = axes;
+    defences = all.stream().map(Results::defence).distinct().toList();
     List<String> attacks =
         joined(
             List.of(WORST),
-            redTeams.values().stream().flatMap(List::stream).map(Row::attack).toList());
-    return new DefenceTables(redTeams, attack -> PythonNames.shownAmong(attack, attacks));
+            all.stream().flatMap(own -> own.rows().stream()).map(Row::attack).toList());
+    label = attack -> forPeople ? PythonNames.shownAmong(attack, attacks) : attack;
   }
 
-  private DefenceTables(Map<String, List<Row>> redTeams, UnaryOperator<String> label) {
-    this.label = label;
-    defences = List.copyOf(redTeams.keySet());
-    redTeams.forEach((defence, rows) -> {
-      rows.forEach(row -> add(row.attack(), row.metric().name(), defence, row));
-      Row worst = Row.worstOf(rows);
-      add(WORST, worst.metric().name(), defence, worst);
-      rows.stream()
-          .filter(row -> row.rates(Detail::success).findAny().isPresent())
-          .forEach(row -> add(row.attack(), SUCCESS, defence, row));
-    });
-  }
-
-  private void add(String attack, String score, String defence, Row row) {
+  private void add(Results own, String attack, String score, Row row) {
     measured
-        .computeIfAbsent(new Measure(attack, score), absent -> new LinkedHashMap<>())
-        .put(defence, row);
+        .computeIfAbsent(new Measure(own.point(), attack, score), absent -> new LinkedHashMap<>())
+        .put(own.defence(), row);
+  }
+
+  /** Returns the first cells of a measure's row: its point, some defences, its attack and score. */
+  private List<String> names(Measure measure, String... defences) {
+    return joined(
+        joined(measure.point(), List.of(defences)),
+        List.of(label.apply(measure.attack()), measure.score()));
+  }
+
+  private List<String> headings(String... ofDefences) {
+    return joined(joined(axes, List.of(ofDefences)), List.of("attack", "score"));
   }
 
   /** A row for each defence and measure. */
@@ -99,7 +135,7 @@ final class DefenceTables {
     List<List<String>> lines = new ArrayList<>();
     for (Measure measure : measured.keySet()) {
       for (Map.Entry<String, Row> row : measured.get(measure).entrySet()) {
-        List<String> names = List.of(row.getKey(), label.apply(measure.attack()), measure.score());
+        List<String> names = names(measure, row.getKey());
         List<String> estimate = SeedTables.estimate(measure.values(row.getValue()));
         lines.add(
             joined(
@@ -108,9 +144,7 @@ final class DefenceTables {
       }
     }
     return new TextTable(
-        joined(
-            joined(List.of("defence", "attack", "score"), SeedTables.ESTIMATE),
-            List.of(EstimateTable.REMARK)),
+        joined(joined(headings("defence"), SeedTables.ESTIMATE), List.of(EstimateTable.REMARK)),
         lines);
   }
 
@@ -121,7 +155,7 @@ final class DefenceTables {
     CellRemarks footnotes = new CellRemarks();
     for (Measure measure : measured.keySet()) {
       Map<String, Row> rows = measured.get(measure);
-      List<String> line = Lists.newArrayList(label.apply(measure.attack()), measure.score());
+      List<String> line = new ArrayList<>(names(measure));
       for (String name : defences) {
         Row row = rows.get(name);
         if (row != null) {
@@ -132,7 +166,7 @@ final class DefenceTables {
       lines.add(line);
       rows.values().forEach(row -> seeds.add(measure.values(row).length));
     }
-    List<String> labels = List.of("attack", "score");
+    List<String> labels = headings();
     List<Measure> measures = List.copyOf(measured.keySet());
 
     BiPredicate<Integer, Integer> isBold =
@@ -167,16 +201,12 @@ final class DefenceTables {
       measured.forEach((measure, rows) -> {
         if (rows.containsKey(first) && rows.containsKey(other)) {
           differences.put(
-              List.of(first, other, label.apply(measure.attack()), measure.score()),
-              paired(measure, rows.get(first), rows.get(other)));
+              names(measure, first, other), paired(measure, rows.get(first), rows.get(other)));
         }
       });
     }
     return SeedTables.paired(
-        List.of("defence", "minus", "attack", "score"),
-        "difference",
-        differences,
-        EstimateStyle.DEFAULT);
+        headings("defence", "minus"), "difference", differences, EstimateStyle.DEFAULT);
   }
 
   private static double[] paired(Measure measure, Row first, Row second) {

@@ -8,7 +8,6 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.sweep.store.StoredRun;
-import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.Json;
@@ -26,7 +25,7 @@ import java.util.Set;
  * The evaluations and notes of a red team's runs. Each run has a folder like one in a sweep's
  * store, so a sweep's queries can read them.
  */
-public final class KeptRuns {
+final class KeptRuns {
   /** Their folder within the report's. */
   static final String FOLDER = "redteam-runs";
 
@@ -34,7 +33,7 @@ public final class KeptRuns {
   static final String DEFENCE = "defence";
 
   private static final String LABEL_FILE = "trial.json";
-  private static final String ATTACK = "attack";
+
   private static final int MAX_NAME = 40;
 
   private static final StoredJson<Label> LABELS =
@@ -51,7 +50,8 @@ public final class KeptRuns {
     }
   }
 
-  private record Run(String defence, Label label, Path folder) {}
+  /** A run of the defence or of a control. */
+  record Run(String rule, String attack, long seed, Path folder) {}
 
   private KeptRuns() {}
 
@@ -82,63 +82,20 @@ public final class KeptRuns {
     }
   }
 
-  /** Returns whether a folder is that of a red team, or of Python's {@code compare}. */
-  public static boolean holdsRedTeams(Path folder) {
-    return Files.exists(folder.resolve(CompareDefences.NAMES))
-        || Files.exists(folder.resolve(Report.RUNS));
-  }
-
-  /**
-   * Reads a folder that {@link #holdsRedTeams} as a sweep with the axes {@code defence} and {@code
-   * attack}. The folder itself is that sweep's store.
-   *
-   * @throws UserException if a red team there has kept no runs
-   */
-  public static SweepFile asSweep(Path folder) throws IOException {
-    List<Run> runs = new ArrayList<>();
-    if (Files.exists(folder.resolve(CompareDefences.NAMES))) {
-      List<String> names = Files.readAllLines(folder.resolve(CompareDefences.NAMES));
-      for (int k = 0; k < names.size(); k++) {
-        for (Run run : read(folder.resolve(Integer.toString(k + 1)))) {
-          if (run.defence().equals(DEFENCE)) {
-            runs.add(new Run(names.get(k), run.label(), run.folder()));
-          }
-        }
-      }
-    } else {
-      runs.addAll(read(folder));
-    }
-    List<String> attacks = runs.stream().map(run -> run.label().attack()).toList();
-    List<SweepFile.Entry> entries = runs.stream().map(run -> entry(folder, run, attacks)).toList();
-    return new SweepFile("", List.of(), "", "", List.of(ATTACK, DEFENCE), entries);
-  }
-
-  private static SweepFile.Entry entry(Path store, Run run, List<String> attacks) {
-    var none = dev.garrison.compare.sweep.grid.Setting.EMPTY;
-    String attack = PythonNames.shownAmong(run.label().attack(), attacks);
-    return new SweepFile.Entry(
-        none.with(ATTACK, attack).with(DEFENCE, run.defence()),
-        none,
-        run.label().seed(),
-        false,
-        store.relativize(run.folder()).toString(),
-        "");
-  }
-
   /** Returns the defence's runs before the controls', and the clean runs first among each. */
-  private static List<Run> read(Path report) throws IOException {
+  static List<Run> read(Path report) throws IOException {
     List<Run> runs = new ArrayList<>();
     for (Path folder : folders(report)) {
       Label label = LABELS.read(folder.resolve(LABEL_FILE));
-      runs.add(new Run(label.rule(), label, folder));
+      runs.add(new Run(label.rule(), label.attack(), label.seed(), folder));
     }
     if (runs.isEmpty()) {
       throw new UserException(
           report + ": has no curves, which red teams keep since 0.8.0; run it again");
     }
     runs.sort(
-        Comparator.comparing((Run run) -> !run.defence().equals(DEFENCE))
-            .thenComparing(run -> !run.label().attack().equals(RedTeamRequest.NONE))
+        Comparator.comparing((Run run) -> !run.rule().equals(DEFENCE))
+            .thenComparing(run -> !run.attack().equals(RedTeamRequest.NONE))
             .thenComparing(Run::folder));
     return runs;
   }

@@ -14,6 +14,16 @@ import java.util.Optional;
  * 2 for a user error; 130 if a signal arrived before all runs were done.
  */
 public final class RedTeam extends ConsoleProgram {
+  /** How much of a red team's work is done. */
+  public enum Extent {
+    /** Refuses what cannot run, and writes nothing. */
+    CHECK,
+    /** Makes the defence's own runs, without controls, rivals or a report. */
+    TRIALS,
+    /** Does all of it. */
+    WHOLE
+  }
+
   private RedTeam() {}
 
   /**
@@ -27,6 +37,11 @@ public final class RedTeam extends ConsoleProgram {
 
   /** Runs the whole program without ending the process; returns the exit status. */
   public static int run(StopSignal stop, String... words) {
+    return runPart(Extent.WHOLE, stop, words);
+  }
+
+  /** Runs a part of the program; returns the exit status. */
+  public static int runPart(Extent extent, StopSignal stop, String... words) {
     return TypedNames.run(
         words,
         () -> {
@@ -36,7 +51,7 @@ public final class RedTeam extends ConsoleProgram {
             return 0;
           }
           try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.get().plugins())) {
-            return new Campaign(request.get(), registry, stop, words).run();
+            return new Campaign(request.get(), registry, stop, words).run(extent);
           } catch (RunFailedException e) {
             System.err.print(e.details());
             throw e;

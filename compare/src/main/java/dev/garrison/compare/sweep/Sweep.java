@@ -4,7 +4,8 @@ import dev.garrison.compare.batch.LockProbe;
 import dev.garrison.compare.output.Chart;
 import dev.garrison.compare.output.PrintWidth;
 import dev.garrison.compare.output.TextTable;
-import dev.garrison.compare.redteam.KeptRuns;
+import dev.garrison.compare.redteam.ComparedRuns;
+import dev.garrison.compare.sweep.grid.Where;
 import dev.garrison.compare.sweep.results.EstimateTable;
 import dev.garrison.compare.sweep.results.Query;
 import dev.garrison.compare.sweep.results.SqlIndex;
@@ -87,9 +88,10 @@ public final class Sweep extends ConsoleProgram {
   }
 
   private static void query(Arguments arguments, Path given) throws IOException {
-    if (KeptRuns.holdsRedTeams(given) && !Files.exists(given.resolve(SweepFile.NAME))) {
+    if (ComparedRuns.areIn(given) && !Files.exists(given.resolve(SweepFile.NAME))) {
       refuseWhatRedTeamsLack(arguments);
-      query(arguments, given, KeptRuns.asSweep(given), new RunStore(given));
+      boolean onlyWorst = Where.OPTION.get(arguments).contains(ComparedRuns.UNDER_WORST);
+      query(arguments, given, ComparedRuns.asSweep(given, onlyWorst), new RunStore(given));
     } else {
       Path folder = SweepLookup.folder(arguments, given);
       query(arguments, folder, SweepFile.read(folder), RunStore.beside(folder));
@@ -123,9 +125,16 @@ public final class Sweep extends ConsoleProgram {
     if (!SweepOptions.FIGURE.isGiven(arguments)) {
       Option.refuseAny(arguments, "goes with --figure KIND", SweepOptions.OUT, PrintWidth.OPTION);
     }
+    if (!SweepOptions.FIGURE.find(arguments).equals(Optional.of("curves"))) {
+      SweepOptions.AGAINST.refuseIfGiven(arguments, "goes with --figure curves");
+    }
     Optional<PrintWidth> width = PrintWidth.OPTION.find(arguments);
     Query query = new Query(sweep, store, arguments);
-    Optional<Chart> chart = SweepOptions.FIGURE.find(arguments).map(query::chart);
+    List<String> against = SweepOptions.AGAINST.get(arguments);
+    Optional<Chart> chart =
+        SweepOptions.FIGURE
+            .find(arguments)
+            .map(kind -> against.isEmpty() ? query.chart(kind) : query.curvesAgainst(against));
     print(query, format);
     if (chart.isPresent()) {
       String typed = SweepOptions.OUT.find(arguments).orElse(SweepOptions.FIGURE.get(arguments));

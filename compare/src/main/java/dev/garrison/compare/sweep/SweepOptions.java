@@ -15,6 +15,7 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.CommandSyntax;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The options of {@code bin/sweep} and its further commands. */
 final class SweepOptions {
@@ -53,6 +54,8 @@ final class SweepOptions {
           .group("sweep query")
           .with(Query.OPTIONS)
           .one("figure", "KIND", "also draw a map, curves or a breakdown");
+  static final Option<List<String>> AGAINST =
+      QUERY.many("against", "AXIS", "curves along these axes, like f, in place of the steps");
   static final Option<String> OUT =
       QUERY.one("out", "NAME", "where it goes, as .png, .svg, .pdf and .csv; default: its kind");
   static final Option<String> SQL =

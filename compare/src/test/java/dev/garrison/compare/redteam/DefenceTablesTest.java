@@ -24,10 +24,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DefenceTablesTest {
   private final DefenceTables tables =
-      new DefenceTables(
+      tablesOf(
           ImmutableMap.of(
               "ours", List.of(row("little", 0.5, 0.6, 0.7), row("empire", 0.9, 0.9, 0.9)),
               "krum", List.of(row("little", 0.8, 0.8, 0.8), row("empire", 0.4, 0.4, 0.4))));
+
+  private static DefenceTables tablesOf(Map<String, List<Row>> redTeams) {
+    return DefenceTables.ofScores(
+        List.of(),
+        redTeams.entrySet().stream()
+            .map(team -> new DefenceTables.Results(List.of(), team.getKey(), team.getValue()))
+            .toList(),
+        false);
+  }
 
   private static Row row(String attack, double... scores) {
     return new Row(
@@ -64,7 +73,7 @@ class DefenceTablesTest {
     String rising = "its success was still rising at the end, so a longer run may give more";
     Row row = new Row("backdoor", ImmutableList.of(backdoor(0, 0.9, 0.5, rising)));
     String latex =
-        new DefenceTables(Map.of("ours", List.of(row)))
+        tablesOf(Map.of("ours", List.of(row)))
             .summary(EstimateStyle.DEFAULT, true)
             .in(TextTable.Format.LATEX);
     assertTrue(latex.contains("backdoor & accuracy & \\textbf{0.9000} \\\\"), latex);
@@ -80,7 +89,7 @@ class DefenceTablesTest {
             "backdoor",
             ImmutableList.of(
                 backdoor(0, 0.9, 0.02, AttackNotes.NEVER_ACTED), backdoor(1, 0.7, 0.97)));
-    List<List<String>> scores = new DefenceTables(Map.of("ours", List.of(row))).scores().rows();
+    List<List<String>> scores = tablesOf(Map.of("ours", List.of(row))).scores().rows();
     String remark = "no attacker acted in 1 of 2 seeds, which the mean leaves out";
     assertEquals("ours,backdoor,accuracy,1,0.7000,,," + remark, String.join(",", scores.get(0)));
     assertEquals(
@@ -104,7 +113,7 @@ class DefenceTablesTest {
             "(a) halts training in 1",
             "",
             "(b) under little"),
-        markdown(new DefenceTables(Map.of("ours", rows))).subList(3, 9));
+        markdown(tablesOf(Map.of("ours", rows))).subList(3, 9));
   }
 
   @Test

@@ -24,6 +24,10 @@ class RedTeamQueryTest {
   @TempDir private Path folder;
 
   private void redTeam(String more) {
+    redTeam(folder, more);
+  }
+
+  private static void redTeam(Path folder, String more) {
     String words =
         "--dataset digits --model jvm-logistic --nb-workers 5 --f 1 --aggregator median --lr 0.5 --max-step 6"
             + " --evaluation-delta 3 --no-progress --processes 1 --report-dir "
@@ -62,6 +66,28 @@ class RedTeamQueryTest {
 
     redTeam("--attacks nan --no-control --overwrite");
     assertEquals(1 + 3, curves().size());
+  }
+
+  @Test
+  void aComparisonOfAnEarlierReleaseHasItsDefencesByLine() throws IOException {
+    redTeam(folder.resolve("1"), "--attacks none,reverse --no-control");
+    Files.writeString(folder.resolve("defences.txt"), "ours\n");
+    assertEquals(1 + 3 * 2, curves().size());
+    Outcome worst = query("--where attack=worst defence=ours --as csv");
+    assertEquals(2, worst.out().lines().count(), worst.out() + worst.err());
+  }
+
+  @Test
+  void drawsTheFinalScoresAlongAnAxis() throws IOException {
+    redTeam("--attacks none,reverse --no-control");
+    String figure = "--figure curves --columns defence --out " + folder.resolve("along");
+    Outcome drawn = query(figure + " --against attack --metric rejected-honest");
+    assertEquals(0, drawn.status(), drawn.err());
+    List<String> lines = Files.readAllLines(folder.resolve("along.csv"));
+    assertEquals(3, lines.size(), lines.toString());
+    assertTrue(lines.getLast().startsWith("reverse,1,0.0000"), lines.toString());
+    assertEquals(2, query(figure + " --against f").status());
+    assertEquals(2, query("--against attack").status());
   }
 
   @Test

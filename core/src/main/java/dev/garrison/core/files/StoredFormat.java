@@ -16,7 +16,9 @@ public enum StoredFormat {
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
   /** A red team's folder, marked in {@code redteam.json}. */
-  RED_TEAM(7),
+  RED_TEAM(8),
+  /** The list of red teams in the folder of Python's {@code compare}. */
+  COMPARISON(1),
   /** A run of the signSGD study, marked in {@code signsgd.json}. */
   STUDY(3),
   /** A cluster's folder of credentials, marked in its file {@code format}. */

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.python;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -22,12 +20,11 @@ import java.util.stream.IntStream;
  * @param ranges over the training examples: of each channel of an image, or else of each input
  */
 public record PythonArrays(List<Integer> dimensions, List<InputRange> ranges) {
-  private static final Supplier<Optional<PythonArrays>> OF_PROCESS =
-      Suppliers.memoize(() -> PythonCaller.current().call(PythonArrays::ask));
+  private record Answer(Optional<PythonArrays> arrays) {}
 
   /** Empty for other inputs, such as tokens. The first call reads all training examples. */
   public static Optional<PythonArrays> find() {
-    return OF_PROCESS.get();
+    return PythonCaller.current().ofTask(Answer.class, python -> new Answer(ask(python))).arrays();
   }
 
   private static Optional<PythonArrays> ask(PythonConnection python) throws IOException {

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.python;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Ints;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 
 /**
  * What {@code _simulated_workers.py} says of its model and data. Immutable, any thread.
@@ -41,12 +39,9 @@ record PythonTask(
     boolean hasTrigger,
     boolean hasRealInputs,
     List<Integer> outputLayer) {
-  /** A process has one, which all its runs share. */
-  private static final Supplier<PythonTask> OF_PROCESS =
-      Suppliers.memoize(() -> PythonCaller.current().call(PythonTask::ask));
-
+  /** Returns that of the current command, which all its runs share. */
   static PythonTask get() {
-    return OF_PROCESS.get();
+    return PythonCaller.current().ofTask(PythonTask.class, PythonTask::ask);
   }
 
   private static PythonTask ask(PythonConnection python) throws IOException {

@@ -27,6 +27,12 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
   /** Share of the test examples that a targeted attack aims at, for which it gets its target. */
   public static final String ATTACK_SUCCESS = "attack-success";
 
+  /** Among the final scores of a red team's run: the share of the liars' rows that was excluded. */
+  public static final String REJECTED_LIARS = "rejected-liars";
+
+  /** The same share of the honest workers' rows. */
+  public static final String REJECTED_HONEST = "rejected-honest";
+
   /** Begins the names of the same metrics on the examples that the partition holdout keeps back. */
   public static final String VALIDATION = "validation-";
 

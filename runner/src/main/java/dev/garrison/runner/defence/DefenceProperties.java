@@ -8,6 +8,7 @@ import dev.garrison.aggregators.SkipsNan;
 import dev.garrison.aggregators.Traits;
 import dev.garrison.aggregators.Traits.Trait;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.python.PythonNeeds;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -62,7 +63,8 @@ public record DefenceProperties(
 
   /** Whether the rule uses the workers' weights, if they reach it. */
   public boolean ruleTakesWeights() {
-    return registry.describe(Aggregator.KIND, rule.name()).provided().contains(Weights.class);
+    return PythonNeeds.provided(registry.describe(Aggregator.KIND, rule.name()), rule)
+        .contains(Weights.class);
   }
 
   /** Whether the workers' weights reach a rule that uses them. */

@@ -179,6 +179,12 @@ public interface Trainer extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Whether {@link #proposals} name all whom the defence excludes; merged rows have no worker. */
+  @Internal
+  default boolean tracesExclusions() {
+    return false;
+  }
+
   /** The rows that the defence got, if any. Only while the listener of {@link #advance} runs. */
   default Optional<RecordedStep> proposals() {
     return Optional.empty();

@@ -98,6 +98,11 @@ final class AttackTracker {
     return measured;
   }
 
+  /** Returns false at a step, counted from 0, at which a targeted attack pauses. */
+  boolean actsAt(long step) {
+    return acting.map(attack -> attack.actsAt(step)).orElse(true);
+  }
+
   /** Receives every step, including those before a resume. */
   synchronized void step(StepMetrics row) {
     long number = row.step() - 1;

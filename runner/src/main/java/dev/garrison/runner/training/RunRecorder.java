@@ -48,6 +48,7 @@ final class RunRecorder implements AutoCloseable {
   private final boolean restored;
   private final Trainer trainer;
   private final AttackTracker attack;
+  private final Optional<Rejections> rejections;
   private final LossTrend trend;
   private final ChecksumChain checksums = new ChecksumChain();
   private final Background background = new Background("records");
@@ -70,6 +71,8 @@ final class RunRecorder implements AutoCloseable {
   RunRecorder(RunConfig config, PreparedRun run) {
     this.trend = run.verdict.trend();
     this.attack = run.attack;
+    // Other runs may be resumed, and have their exclusions in metrics.csv
+    this.rejections = run.curvesDir.map(_ -> run.rejections);
     this.config = config;
     this.trainer = run.trainer;
     this.firstStep = trainer.step();
@@ -189,6 +192,10 @@ final class RunRecorder implements AutoCloseable {
     metrics.ifPresent(file -> background.submitSoon(() -> file.append(row)));
     stats.ifPresent(recorder -> recorder.step(report));
     notes.step(report);
+    if (rejections.isPresent() && !report.skipped() && trainer.tracesExclusions()) {
+      boolean isAttacked = attack.actsAt(report.step() - 1);
+      trainer.proposals().ifPresent(rows -> rejections.get().add(rows, isAttacked));
+    }
     if (!report.disagreements().isEmpty()) {
       disagreements.ifPresent(
           file -> background.submitSoon(() -> file.append(report.step(), report.disagreements())));

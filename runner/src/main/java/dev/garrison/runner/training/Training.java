@@ -322,6 +322,12 @@ public final class Training implements AutoCloseable {
     return run.span.lastStep();
   }
 
+  /** After {@link #recordCurvesIn}, the shares of the rows that the defence has left out. */
+  @Internal
+  public Map<String, Double> rejections() {
+    return run.rejections.shares();
+  }
+
   /** The mean time of the defence in the steps just made; NaN if there were none. */
   public double defenceMillis() {
     return finished.map(RunSession::defenceMillis).orElse(Double.NaN);

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.folders.RunRecords;
-import dev.garrison.compare.redteam.KeptRuns;
+import dev.garrison.compare.redteam.ComparedRuns;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.UncheckedIo;
@@ -46,7 +46,7 @@ final class RunShelf {
 
   private static RunCurves read(Path folder) {
     String problem =
-        KeptRuns.holdsRedTeams(folder)
+        ComparedRuns.areIn(folder)
             ? "it is a red team's; draw its runs with garrison sweep query DIR --figure curves --columns defence"
             : "neither eval nor metrics.csv is in it";
     return UncheckedIo.get(new RunRecords(folder)::curves)

@@ -107,6 +107,10 @@ record Answer(
     return idle == 0 ? "" : " Runs left out since no attacker acted: " + idle + ".";
   }
 
+  Answer titled(String other) {
+    return new Answer(other, score, style, axes, picked, lines);
+  }
+
   Answer worst(String axis) {
     return reduce(
         axis,

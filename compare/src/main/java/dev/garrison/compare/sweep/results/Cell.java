@@ -138,10 +138,10 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
     if (runs.values().stream().anyMatch(FinishedRun::skippedMostSteps)) {
       return Double.NEGATIVE_INFINITY;
     }
-    String metric =
-        EvaluationLine.VALIDATION
-            + by.orElse(has(EvaluationLine.ACCURACY) ? Criterion.ACCURACY : Criterion.LOSS).key();
-    return merit(atBestStep ? bestStep(metric) : Long.MAX_VALUE, metric);
+    Criterion score = by.orElse(has(EvaluationLine.ACCURACY) ? Criterion.ACCURACY : Criterion.LOSS);
+    String metric = EvaluationLine.VALIDATION + score.key();
+    return score.sign()
+        * Statistics.mean(at(atBestStep ? bestStep(metric) : Long.MAX_VALUE, metric));
   }
 
   private double merit(long step, String metric) {

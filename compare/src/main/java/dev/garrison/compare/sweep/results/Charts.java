@@ -184,17 +184,17 @@ final class Charts {
     panels.removeIf(DatasetUtils::isEmptyOrNull);
   }
 
-  private static String bands(Answer answer) {
+  static String bands(Answer answer) {
     return "Line: mean over the seeds. Band: " + answer.style().spreadName() + ".";
   }
 
-  private static ImmutableList<ImmutableList<Panel>> grid(List<Panel> panels) {
+  static ImmutableList<ImmutableList<Panel>> grid(List<Panel> panels) {
     return Lists.partition(panels, panels.size() % 3 == 0 ? 3 : 2).stream()
         .map(ImmutableList::copyOf)
         .collect(ImmutableList.toImmutableList());
   }
 
-  private static ValueAxis y(
+  static ValueAxis y(
       String label,
       Score score,
       EstimateStyle style,
@@ -220,7 +220,7 @@ final class Charts {
     return !score.share() && score.sign() > 0;
   }
 
-  private static void add(
+  static void add(
       YIntervalSeries curve, double x, double[] samples, Score score, EstimateStyle style) {
     Statistics.Interval interval = style.interval(samples);
     DoubleUnaryOperator drawn =

@@ -323,10 +323,20 @@ public final class Query {
     return chart;
   }
 
+  /** Draws the score along some axes, with a line for each value of the columns' axis. */
+  public Chart curvesAgainst(List<String> names) {
+    List<String> axes =
+        names.stream().map(name -> Where.key("against", name, answer.axes())).distinct().toList();
+    if (axes.contains(columns())) {
+      throw COLUMNS.refusal(columns(), "is among --against; name the axis of the lines");
+    }
+    return AxisCurves.of(answer.titled(title()), columns(), axes);
+  }
+
   /** A figure: map, curves or breakdown. */
   public Chart chart(String kind) {
     return switch (kind) {
-      case "map" -> Charts.map(answer, columns());
+      case "map" -> Charts.map(answer.titled(title()), columns());
       case "curves" -> curves();
       case "breakdown" -> Charts.breakdown(answer, columns());
       default -> throw UserException.expected("figure", "map, curves or breakdown", kind);

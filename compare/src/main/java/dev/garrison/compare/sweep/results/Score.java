@@ -69,10 +69,21 @@ record Score(
     if (find(name).isPresent() || cells.stream().noneMatch(cell -> cell.has(key))) {
       return Optional.empty();
     }
+    if (name.equals(EvaluationLine.REJECTED_LIARS)) {
+      return Optional.of(rejected("Rejected liars", 1, key));
+    }
+    if (name.equals(EvaluationLine.REJECTED_HONEST)) {
+      return Optional.of(rejected("Rejected honest workers", -1, key));
+    }
     int sign = name.equals(key) ? 0 : name.startsWith("max") ? 1 : -1;
     return Optional.of(
         new Score("Final " + key, false, sign, cell -> run -> run.at(Long.MAX_VALUE, key))
             .with(ScoreCurve.ofEvaluations(key, key)));
+  }
+
+  private static Score rejected(String title, int sign, String key) {
+    return new Score(
+        title, true, sign, cell -> run -> run.result().scores().getOrDefault(key, Double.NaN));
   }
 
   static Score named(String name) {

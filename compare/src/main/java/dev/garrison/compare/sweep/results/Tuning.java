@@ -61,4 +61,10 @@ public final class Tuning {
                 Comparators.<Double, Double>lexicographical(Double::compare)))
         .getKey();
   }
+
+  /** Returns a candidate's worst validation score, signed so that more is better; NaN if none. */
+  public double worstMerit(Setting cell, Setting candidate) {
+    double worst = Collections.min(merits.get(defence(cell)).get(candidate));
+    return worst > -Double.MAX_VALUE ? worst : Double.NaN;
+  }
 }

@@ -220,6 +220,7 @@ public final class SweepWorker {
       training
           .bestScores()
           .forEach((key, best) -> scores.put(StoredRun.Result.BEST_OF + key, best));
+      scores.putAll(training.rejections());
       scores.put(StoredRun.Result.DEFENCE_MS, training.defenceMillis());
       scores.values().removeIf(value -> !Double.isFinite(value));
       result.bestAccuracy().ifPresent(best -> scores.put(StoredRun.Result.BEST, best));

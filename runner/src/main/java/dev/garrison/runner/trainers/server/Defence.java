@@ -13,6 +13,7 @@ import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.asynchronous.Kardam;
+import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.aggregators.python.PythonNeeds;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.aggregators.redundancy.Decode;
@@ -195,7 +196,9 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
    */
   private static void refuseWeights(PluginRegistry registry, RunConfig config) {
     DefenceProperties defence = RunRules.properties(registry, config);
-    if (!defence.ruleTakesWeights()) {
+    // A Python function that ignores them gets one of the ServerWarnings
+    boolean isPython = PythonNames.of(config.aggregator().toString()).isPresent();
+    if (!defence.ruleTakesWeights() && !isPython) {
       throw Flags.WEIGHTS.refusal(
           "--aggregator %s counts all workers alike; leave it out, or take a rule of: %s"
               .formatted(

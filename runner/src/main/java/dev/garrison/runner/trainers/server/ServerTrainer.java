@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Ledger;
+import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.Assignments;
@@ -284,6 +285,12 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   @Override
   public Optional<Ledger> ledger() {
     return parts.inUse.ledger();
+  }
+
+  @Override
+  public boolean tracesExclusions() {
+    return !(parts.inUse.pipeline() instanceof Pipeline all)
+        || all.keepsRowsApart(current.answers().size());
   }
 
   @Override

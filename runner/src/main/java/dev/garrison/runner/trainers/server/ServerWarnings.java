@@ -5,6 +5,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.pools.SeatedPool;
@@ -62,6 +63,11 @@ final class ServerWarnings {
       parts.plan.undeclaredWarning().ifPresent(warnings::add);
     }
     SamplingRisk.warning(config).ifPresent(warnings::add);
+    if (config.rounds().weighted() && !RunRules.properties(registry, config).ruleTakesWeights()) {
+      warnings.add(
+          "--weights: ignored by %s, which counts all workers alike; give that function a parameter `weights`"
+              .formatted(PythonNames.shown(rule.toString())));
+    }
     if (!parts.settings.batches().isEmpty()
         && parts.defence.parts().values().stream().noneMatch(Vote.class::isInstance)) {
       warnings.add(
