@@ -1,5 +1,6 @@
 """The stages of a comparison: its checks, its tuning, its final red teams and its report."""
 
+import itertools
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -34,15 +35,17 @@ class Stages:
             return
         kind = "red teams" if self._cells[0].point else "defences"
         print(f"Checking {len(self._cells)} {kind}" if teams[-1].cell else "Checking", flush=True)
-        *others, last = teams
-        [(_, error)] = self._workers.map(Teams.refusal, [last])
-        if error is not None:
+        first, last = Team(0), teams[-1]
+        ends = [team for team in teams if team in (first, last)]
+        errors = dict(self._workers.map(Teams.refusal, ends))
+        if error := errors[last]:
+            if first not in errors:
+                errors.update(self._workers.map(Teams.refusal, [first]))
             # A mistake in the common arguments is no defence's own
-            [(_, of_first)] = self._workers.map(Teams.refusal, [Team(0)])
-            if str(of_first) == str(error):
+            if str(errors[first]) == str(error):
                 raise error
-            raise blamed(error, self._cells[last.cell]) from error
-        for team, error in self._workers.map(Teams.refusal, others):
+        others = self._workers.map(Teams.refusal, [team for team in teams if team not in ends])
+        for team, error in itertools.chain(sorted(errors.items()), others):
             if error is not None:
                 raise blamed(error, self._cells[team.cell]) from error
 
