@@ -40,6 +40,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -77,6 +80,9 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
 
   /** Workers that have computed the last step, and have not read their next batch. */
   private final Queue<LogicalWorker> unprepared = new ConcurrentLinkedQueue<>();
+
+  /** Shared by the idle threads that read those workers' batches. */
+  private final ReadWriteLock idleReading = new ReentrantReadWriteLock();
 
   /** The reading of the next batches beside a device. */
   private final List<Future<?>> reading = new ArrayList<>();
@@ -262,7 +268,10 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
     // A reader that came later could overwrite a batch that is in use
     reading.forEach(Futures::getUnchecked);
     reading.clear();
-    joint.ifPresent(gradients -> gradients.compute(computing, parameters));
+    if (joint.isPresent()) {
+      endIdleReading();
+      joint.get().compute(computing, parameters);
+    }
     boolean here = !space.isHeap() || computesHere();
     if (!space.isHeap()) {
       answerFromDevice(computing, request);
@@ -318,7 +327,8 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
   private void computeHere(List<WorkerStep> tasks) {
     Queue<WorkerStep> left = new ConcurrentLinkedQueue<>(tasks);
     BooleanSupplier readAhead =
-        readingAhead(unprepared, VALUES_AHEAD / Math.max(1, workers.size()));
+        readingAhead(
+            unprepared, idleReading.readLock(), VALUES_AHEAD / Math.max(1, workers.size()));
     unprepared.clear();
     Helpers.share(
         workNanos.getAndSet(0) < SHORT_STEP_NANOS ? 1 : Math.min(parallelism, tasks.size()),
@@ -337,14 +347,32 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
    * Each call reads one worker's next batch. A small model's batches take about as long as the
    * parts of a step that only one thread can do.
    */
-  private static BooleanSupplier readingAhead(Queue<LogicalWorker> workers, int maximum) {
+  private static BooleanSupplier readingAhead(
+      Queue<LogicalWorker> workers, Lock lock, int maximum) {
     return () -> {
-      LogicalWorker worker = workers.poll();
-      if (worker != null) {
-        worker.readAhead(maximum);
+      lock.lock();
+      try {
+        LogicalWorker worker = workers.poll();
+        if (worker != null) {
+          worker.readAhead(maximum);
+        }
+        return worker != null;
+      } finally {
+        lock.unlock();
       }
-      return worker != null;
     };
+  }
+
+  /**
+   * Joint gradients use the workers' batches without their locks, so nobody may still read ahead.
+   */
+  private void endIdleReading() {
+    idleReading.writeLock().lock();
+    try {
+      unprepared.clear();
+    } finally {
+      idleReading.writeLock().unlock();
+    }
   }
 
   /**
