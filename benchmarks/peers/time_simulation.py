@@ -142,7 +142,7 @@ def timed(make: Callable[[], Step], seconds: float) -> Cost:
     return Cost(1000 * (time.perf_counter() - wall) / count, (processor_ms() - processor) / count)
 
 
-MLP, CNN = partial(simulated_steps, "mlp", 1200), partial(simulated_steps, "cnn", 60)
+MLP, CNN = partial(simulated_steps, "mlp", 1200), partial(simulated_steps, "cnn", 48)
 # Garrison's side, and the forms of the peer
 WORKS: dict[str, tuple[Callable[[], Cost], dict[str, Callable[[], Step]]]] = {
     "mlp": (MLP, plain_forms("mlp", "loop", "vmap")),
@@ -155,7 +155,7 @@ WORKS: dict[str, tuple[Callable[[], Cost], dict[str, Callable[[], Step]]]] = {
 def compare(work: str, turns: int) -> None:
     simulation, forms = WORKS[work]
     form = min(forms, key=lambda name: timed(forms[name], 1))
-    ours, theirs = zip(*((simulation(), timed(forms[form], 4)) for _ in range(turns)))
+    ours, theirs = zip(*((simulation(), timed(forms[form], 3)) for _ in range(turns)))
     cells = []
     for kind in range(len(Cost._fields)):
         own, peer = ([cost[kind] for cost in side] for side in (ours, theirs))

@@ -368,6 +368,24 @@ def test_a_light_model_leaves_a_core_for_one_call_and_its_trace_changes_no_bit(r
     assert trained(max_step=2, checkpoint_dir="run").equal(expected)
 
 
+@pytest.mark.usefixtures("simulations")
+def test_a_loss_that_the_rule_switches_off_is_not_served_by_its_old_trace(replays):
+    data, scale, norms = TensorDataset(X, Y), [1.0], []
+
+    def rule(rows):
+        norms.append(abs(rows).max())
+        scale[0] = float(len(replays) < 3)
+        return rows.mean(0)
+
+    def loss(outputs, targets):
+        return scale[0] * cross_entropy(outputs, targets)
+
+    options = {"nb_workers": WORKERS, "aggregator": rule, "batch_size": SIZE, "lr": 0.1}
+    options |= {"test": data, "max_step": 5, "checkpoint_dir": "-", "no_plugin_checks": True}
+    simulate(dense(), data, loss, **options)
+    assert len(replays) == 3 and norms[-2] > 0 == norms[-1]
+
+
 @pytest.mark.long
 @pytest.mark.usefixtures("simulations")
 @pytest.mark.parametrize("build", [large, lambda: dense(hidden=12_000)])
@@ -383,3 +401,16 @@ def test_large_rows_are_the_same_in_the_file_and_on_the_way_and_leave_no_thread(
     monkeypatch.setattr(simulated_workers, "_SHARED", 0)
     monkeypatch.setattr(simulated_workers, "_WAITING_ON_CPU", 2**21)
     torch.testing.assert_close(trained(), expected)
+
+
+@pytest.mark.parametrize("dtype", [torch.float32, torch.bfloat16])
+def test_taking_a_change_reloads_the_weights_in_any_layout(dtype):
+    model = nn.Conv2d(90, 70, 5).to(dtype, memory_format=torch.channels_last)
+    whole = FlatModel(model, ["weight", "bias"], [])
+    start, change = torch.randn(2, whole.dimension, generator=DRAWS)
+    whole.load_weights(start)
+    loaded = flat(whole.weights)
+    for weight in whole.weights:
+        weight.detach().mul_(2)
+    whole.take_change(start, change)
+    assert change.equal(-loaded) and flat(whole.weights).equal(loaded)

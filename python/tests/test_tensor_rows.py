@@ -19,7 +19,7 @@ from garrison._bridge.connection import Connection
 from garrison._bridge.program import Program
 from garrison._device import passes
 from garrison._device.buffers import Buffers
-from garrison._device.choice import keeps_rows, reads_rows_once
+from garrison._device.choice import has_few_passes, keeps_rows
 from garrison._device.memory import Memory
 from garrison._simulations.step_gradients import StepGradients
 
@@ -126,9 +126,9 @@ def test_the_choice_of_the_space(monkeypatch):
     assert [keeps_rows(torch.device("cuda"), length) for length in (100, 10**7)] == [False, True]
     assert not keeps_rows(CPU, 10**7)
     assert [keeps_rows(CPU, length, True) for length in (10**5, 10**7)] == [False, True]
-    assert all(reads_rows_once({"aggregator": rule}) for rule in ("average", np.mean))
-    assert not reads_rows_once({"aggregator": "average", "attack": "shrink"})
-    assert not reads_rows_once({"f": 1})
+    assert all(has_few_passes({"aggregator": rule}) for rule in ("average", "multi-krum", np.mean))
+    assert not has_few_passes({"aggregator": "average", "attack": "shrink"})
+    assert not has_few_passes({"f": 1})
     monkeypatch.setenv("GARRISON_ROWS", "card")
     with pytest.raises(GarrisonError, match="expected device or heap"):
         Rule("median", 9, 1)(rows())

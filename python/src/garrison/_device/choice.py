@@ -10,17 +10,18 @@ from garrison._errors import GarrisonError
 _LONG_ON_CARD = 2**16
 # Shorter rows are copied within a processor's cache
 _LONG_ON_CPU = 2**20
+_PLAIN_RULES = "average", "krum", "multi-krum"
 _FURTHER_PASSES = "pre_aggregators", "worker_momentum", "attack"
 
 
-def reads_rows_once(options: Mapping[str, Any]) -> bool:
-    """Whether a run with these options only averages its rows, or gives them to a function."""
+def has_few_passes(options: Mapping[str, Any]) -> bool:
+    """Whether a run with these options only measures and averages its rows, or calls a function."""
     rule = options.get("aggregator")
-    is_plain = callable(rule) or (isinstance(rule, str) and rule == "average")
+    is_plain = callable(rule) or (isinstance(rule, str) and rule in _PLAIN_RULES)
     return is_plain and not any(map(options.get, _FURTHER_PASSES))
 
 
-def keeps_rows(device: Any, length: int, are_read_once: bool = False) -> bool:
+def keeps_rows(device: Any, length: int, few_passes: bool = False) -> bool:
     """The JVM's kernels make fewer passes than PyTorch's, so a processor gains only the copies."""
     asked = os.environ.get("GARRISON_ROWS", "")
     if asked not in ("", "device", "heap"):
@@ -31,5 +32,5 @@ def keeps_rows(device: Any, length: int, are_read_once: bool = False) -> bool:
     if asked:
         return asked == "device"
     if device.type == "cpu":
-        return are_read_once and length >= _LONG_ON_CPU
+        return few_passes and length >= _LONG_ON_CPU
     return length >= _LONG_ON_CARD

@@ -10,8 +10,8 @@ from garrison._device.buffers import Buffers, blocks
 
 # Columns of one matrix product. Many small ones use all cores, and a power of two would alias.
 _CHUNK = 1000
-# The doubles that `products` holds at once
-_AT_ONCE_ON_CPU, _AT_ONCE_ON_CARD = 2**19, 2**25
+# The doubles that `products` holds at once. A processor would convert fewer on one core
+_AT_ONCE_ON_CPU, _AT_ONCE_ON_CARD = 2**21, 2**25
 # Weights in this range keep all their digits as floats
 _LEAST, _GREATEST = 1e-30, 1e30
 

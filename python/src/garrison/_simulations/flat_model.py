@@ -7,6 +7,8 @@ from typing import Any, NamedTuple
 import torch
 from torch import Tensor
 
+_BLOCK = 2**17
+
 
 class Batch(NamedTuple):
     """One worker's examples, on the model's device."""
@@ -66,12 +68,15 @@ class FlatModel:
         torch.clear_autocast_cache()
         unflatten(row, self.weights)
 
-    def write_change(self, start: Tensor, row: Tensor) -> None:
-        """Writes the weights that were loaded from `start`, less the current ones."""
+    def take_change(self, start: Tensor, row: Tensor) -> None:
+        """Writes the weights that were loaded from `start` less the current ones, and reloads."""
+        torch.clear_autocast_cache()
         pairs = zip(_pairs(self.weights, start), _pairs(self.weights, row), strict=True)
-        for (weight, old), (_, change) in pairs:
-            loaded = old.to(weight.dtype).to(row)
-            torch.sub(loaded, weight.detach().to(row), out=change)
+        for (whole, olds), (_, changes) in pairs:
+            for weight, old, change in _blocks(whole.detach(), olds, changes):
+                loaded = old.to(weight.dtype).to(row)
+                torch.sub(loaded, weight.to(row), out=change)
+                weight.copy_(loaded)
 
     def load_state(self, state: Tensor) -> None:
         unflatten(state, self.state())
@@ -87,6 +92,14 @@ def flatten(tensors: Sequence[Tensor], row: Tensor) -> None:
     """Copies tensors into a row."""
     for tensor, part in _pairs(tensors, row):
         part.copy_(tensor.detach().to_dense())
+
+
+def _blocks(first: Tensor, *others: Tensor) -> list[tuple[Tensor, ...]]:
+    """Cuts tensors of one shape into parts that stay in a processor's cache."""
+    if not first.is_cpu or first.numel() <= _BLOCK:
+        return [(first, *others)]
+    height = max(1, _BLOCK * len(first) // first.numel())
+    return list(zip(*(tensor.split(height) for tensor in (first, *others)), strict=True))
 
 
 def _pairs(tensors: Sequence[Tensor], row: Tensor) -> list[tuple[Tensor, Tensor]]:

@@ -29,6 +29,8 @@ class Batches:
     """Seeds the generators for a worker, and makes its batch. The model's draws must follow."""
     stacked: Callable[[], Batch | None]
     """All batches at once along a new first axis, if they lie in tensors. It seeds nothing."""
+    interlude: int | None = None
+    """Equal for steps between which no code of the user's has run but the model and the loss."""
 
 
 class Results(NamedTuple):

@@ -19,6 +19,8 @@ class Request(NamedTuple):
 
     weights: torch.Tensor | None
     """None if the model has them already."""
+    weights_slot: int
+    """Positive if the weights lie in the memory, where no other values ever get that number."""
     state: torch.Tensor
     round_start: torch.Tensor | None
     """None unless the loss takes it, and the round began with other weights."""
@@ -47,6 +49,7 @@ def read_request(jvm: Connection, dimension: int, state_size: int, memory: Memor
     targets, factors = each[:, classes:-1], each[:, -1].tolist()
     return Request(
         found(weights_slot, weights),
+        weights_slot,
         torch.from_numpy(state),
         found(start_slot, start),
         seeds,

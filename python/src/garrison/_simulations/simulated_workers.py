@@ -88,16 +88,21 @@ class SimulatedWorkers:
         self._rows, self._shared = torch.empty(0), SharedRows(folder / "rows")
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
-        self.reads_rows_once = False
-        """Whether the runs make only one pass over a step's rows."""
+        self.has_few_passes = False
+        """Whether the runs make only a few passes over a step's rows."""
         self._threads, self._keeps_rows = torch.get_num_threads(), False
         self._lanes = Lanes()
+        # The slot whose weights the model has, if the last request about it was a client's
+        self._reloaded_slot = 0
+        # Rises wherever the user's other functions or data sets may run
+        self._interlude = 0
         self.batch_size: Any = None
         """That of the options, if they have one."""
         self.score_names: list[str] = []
         """The names that the user's function for scores returned last."""
 
     def answer(self, request: str, jvm: Connection) -> None:
+        self._interlude += request != "gradients"
         match request:
             case "gradients":
                 self._send_gradients(self._read_request(jvm), jvm)
@@ -144,9 +149,11 @@ class SimulatedWorkers:
     def _answer_within_call(self, request: str, jvm: Connection) -> bool:
         if self._memory.answer(request, jvm):
             return True
+        self._interlude += 1
         # The draws of the attack or rule must go on where they were
         with own_randomness():
             self.answer(request, jvm)
+        self._interlude += 1
         return True
 
     def close(self) -> None:
@@ -248,7 +255,7 @@ class SimulatedWorkers:
     def _describe_memory(self) -> tuple[bool, int]:
         """Whether the rows stay here, and the bytes of the model's card if it has one."""
         length = sum(weight.numel() for weight in self._model.parameters() if weight.requires_grad)
-        keeps = self._keeps_rows = keeps_rows(self._device, length, self.reads_rows_once)
+        keeps = self._keeps_rows = keeps_rows(self._device, length, self.has_few_passes)
         LOG.debug("rows: %s", self._device if keeps else "heap")
         if self._device.type != "cuda":
             return keeps, 0
@@ -319,6 +326,7 @@ class SimulatedWorkers:
         made, offsets = self._known.made_batch, offsets.to(self._device)
 
         def draw(k: int) -> Batch:
+            self._interlude += 1
             self._seed(seeds[k])
             inputs, targets = self._on_device(made or self._attacked.batch(asked[k]))
             return Batch(inputs, targets, offsets[k])
@@ -327,7 +335,7 @@ class SimulatedWorkers:
             found = None if made else self._attacked.stacked(asked)
             return found and Batch(found[0].to(self._device), found[1].to(self._device), offsets)
 
-        return Batches(len(asked), len(asked[0].indices), draw, stacked)
+        return Batches(len(asked), len(asked[0].indices), draw, stacked, self._interlude)
 
     def _trial_batches(self, size: int, has_offsets: bool) -> Batches:
         """Two batches that are spread evenly over the training examples."""
@@ -386,8 +394,10 @@ class SimulatedWorkers:
         jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
 
     def _train_client(self, client: OwnClient, jvm: Connection) -> None:
+        reloaded = self._reloaded_slot
         request, flat = self._read_request(jvm), self._flat
-        asked = self._load(request, training=None)
+        is_loaded = 0 < request.weights_slot == reloaded
+        asked = self._load(request._replace(weights=None) if is_loaded else request, training=None)
         step, steps, rate_bits = (jvm.read_int() for _ in range(3))
         rate = float(str(np.int32(rate_bits).view(np.float32)))
         data = self._attacked.data_set(asked)
@@ -405,7 +415,8 @@ class SimulatedWorkers:
             delta.fill_(np.nan)
         else:
             assert request.weights is not None
-            flat.write_change(request.weights, delta)
+            flat.take_change(request.weights, delta)
+            self._reloaded_slot = request.weights_slot
         if not _has_nonzero(delta):
             self._code.refuse_client_of_given_model()
         reported = _WITHHELD if loss is None else np.array([loss], np.float32)
@@ -432,6 +443,7 @@ class SimulatedWorkers:
         jvm.write(*values)
 
     def _read_request(self, jvm: Connection) -> Request:
+        self._reloaded_slot = 0
         request = read_request(jvm, self._flat.dimension, self._flat.state_size, self._memory)
         self._loss.set_start(self._flat.weights, request.round_start)
         return request

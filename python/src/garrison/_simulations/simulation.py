@@ -12,7 +12,7 @@ from typing import Any
 from garrison._bridge.functions import Functions
 from garrison._bridge.program import Program
 from garrison._bridge.records import as_given
-from garrison._device.choice import reads_rows_once
+from garrison._device.choice import has_few_passes
 from garrison._errors import GarrisonError, check_optional_bool, extra
 from garrison._simulations import options as cli
 from garrison._simulations import reports
@@ -263,7 +263,7 @@ def _run(
     _check(task)
     client = None if task.client is None else OwnClient(task.client, options)
     examples = gather(verb, task, options)
-    reads_once = reads_rows_once(options)
+    few_passes = has_few_passes(options)
     words = [verb, *cli.words(options, functions)]
     for part in map(functions.part, functions):
         part.exposure.serves_several_runs = verb != "train"
@@ -280,7 +280,7 @@ def _run(
             check_metric(str(options["metric"]), task.evaluate, code.copy.model, examples.test())
         workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client)
         workers.exports = bool(options.get("export_dir"))
-        workers.reads_rows_once = verb == "train" and reads_once
+        workers.has_few_passes = verb == "train" and few_passes
         workers.batch_size = options.get("batch_size")
         if verb != "train":
             words += ["--processes", "1"]

@@ -4,6 +4,7 @@ import logging
 import sys
 import warnings
 from collections.abc import Callable, Iterator
+from contextlib import nullcontext
 from functools import partial
 from typing import Any
 
@@ -29,7 +30,7 @@ from garrison._simulations.joined_way import Joined
 from garrison._simulations.model_copy import ModelCopy, graph_leaves
 from garrison._simulations.purity import purity
 from garrison._simulations.side_by_side import SideBySide
-from garrison._simulations.threads import Lanes
+from garrison._simulations.threads import Lanes, one_thread
 from garrison._simulations.traced_way import Traced
 from garrison._sites.model.names import listed
 
@@ -124,24 +125,28 @@ class StepGradients:
         """
         flat, key = self._flat, (batches.size, has_offsets)
         flat.set_mode(True)
+        way = self._way(key) if batches.count > 1 else self._plain
         if parameters is not None:
-            flat.load_weights(parameters)
+            with one_thread() if isinstance(way, SideBySide) else nullcontext():
+                flat.load_weights(parameters)
         out = Results(rows, states, state.new_empty(batches.count))
-        if batches.count > 1 and self._trial is not None:
-            if key not in self._ways:
-                self._ways[key] = self._choose(self._trial(*key))
-                LOG.debug("gradients: %s", type(self._ways[key]).__name__)
-            if (way := self._ways[key]) is not self._plain:
-                try:
-                    way.compute(state, batches, out)
-                    return out.losses
-                except Exception:
-                    # The plain way decides whether this step's error is the user's
-                    LOG.debug("%s failed at a step", type(way).__name__, exc_info=True)
-                    if isinstance(way, Replayed):
-                        self._ways[key] = self._plain
+        if way is not self._plain:
+            try:
+                way.compute(state, batches, out)
+                return out.losses
+            except Exception:
+                # The plain way decides whether this step's error is the user's
+                LOG.debug("%s failed at a step", type(way).__name__, exc_info=True)
+                if isinstance(way, Replayed):
+                    self._ways[key] = self._plain
         self._plain.compute(state, batches, out)
         return out.losses
+
+    def _way(self, key: tuple[int, bool]) -> Way:
+        if self._trial is not None and key not in self._ways:
+            self._ways[key] = self._choose(self._trial(*key))
+            LOG.debug("gradients: %s", type(self._ways[key]).__name__)
+        return self._ways.get(key, self._plain)
 
     def _one(self, state: Tensor, batch: Batch, out: Results, place: int) -> None:
         flat = self._flat

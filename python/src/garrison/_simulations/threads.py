@@ -18,6 +18,14 @@ def own_threads() -> Iterator[None]:
             torch.set_num_threads(threads)
 
 
+@contextmanager
+def one_thread() -> Iterator[None]:
+    """For copies before the lanes start, from which OpenMP's spinning threads would take cores."""
+    with own_threads():
+        torch.set_num_threads(1)
+        yield
+
+
 def leave_core_to_jvm(threads: int) -> None:
     """OpenMP's threads spin for milliseconds after each kernel, which is all of a small step."""
     torch.set_num_threads(max(1, threads - 1))
@@ -29,9 +37,10 @@ class Lanes:
     def __init__(self) -> None:
         self._pools: dict[tuple[int, int], ThreadPoolExecutor] = {}
 
-    def run(self, job: Callable[[int], None], numbers: Iterable[int], lanes: int) -> None:
+    def run(self, job: Callable[[int], None], numbers: Iterable[int], most: int) -> None:
         """Calls the job with each number. Returns or raises only when no call runs any more."""
         threads = torch.get_num_threads()
+        lanes = max(count for count in range(1, most + 1) if threads % count == 0)
         if (key := (lanes, threads // lanes)) not in self._pools:
             self._pools[key] = ThreadPoolExecutor(lanes, "garrison", _use_threads, key[1:])
         try:

@@ -30,14 +30,15 @@ class _Trace(NamedTuple):
 class Traced:
     """Has the bits of the given way, so it does not matter at which steps a trace serves.
 
-    A trace holds Python's numbers and branches fixed. So each step still calls the loss on one
-    batch, and uses the trace only if that makes the same calls with the same numbers.
+    A trace holds Python's numbers and branches fixed. So after any other code of the user's, a
+    step calls the loss on one batch, and drops the trace unless it sees the same calls and numbers.
     """
 
     def __init__(self, way: Vectorized) -> None:
         self.way = way
         self._steps: Counter[Any] = Counter()
         self._traces: dict[Any, _Trace] = {}
+        self._checked: tuple[Any, int | None] | None = None
 
     def compute(self, state: Tensor, batches: Batches, out: Results) -> None:
         stacked = batches.stacked()
@@ -48,7 +49,9 @@ class Traced:
         tensors = _tensors(state, stacked, out)
         key = batches.count, *(tensor.stride() for tensor in tensors)
         if trace := self._traces.get(key):
-            if self._calls(stacked).calls == trace.calls:
+            is_checked = batches.interlude is not None and self._checked == (key, batches.interlude)
+            if is_checked or self._calls(stacked).calls == trace.calls:
+                self._checked = key, batches.interlude
                 _run(trace.kernels, tensors)
                 return
             del self._traces[key]
