@@ -57,6 +57,6 @@ abstract class TriggerAttack implements AttackTarget {
 
   @Override
   public boolean actsAt(long step) {
-    return window.contains(step + 1);
+    return window.isOpenAt(step);
   }
 }

@@ -49,6 +49,7 @@ class AttackBitsTest {
           hidden-backdoor,columns:(2=9),target:1,first:1,every:2 | -1747577562 | 494270466 | 1090468514
           hidden-backdoor,columns:(2=9),target:1,blind:true | -699859425 | 1509478673 | 526652797
           late-resonance,period:4,steps:2 | -901163455 | -1847516532 | 1939817184
+          late-ascent,period:4,steps:2 | -593329450 | 1887486812 | -1412656655
           little | 648721504 | 648721504 | 648721504
           empire | -656318208 | -656318208 | -656318208
           reverse | 1553318144 | 1553318144 | 1553318144

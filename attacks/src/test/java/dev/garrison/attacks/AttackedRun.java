@@ -43,6 +43,7 @@ final class AttackedRun {
           BACKDOOR + ",first:1,every:2",
           BACKDOOR + ",blind:true",
           "late-resonance,period:4,steps:2",
+          "late-ascent,period:4,steps:2",
           "little",
           "empire",
           "reverse",

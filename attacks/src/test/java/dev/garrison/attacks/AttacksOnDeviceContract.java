@@ -289,6 +289,7 @@ public abstract class AttacksOnDeviceContract {
                 HugeTest.class,
                 InfTest.class,
                 InfluenceAttackTest.class,
+                LateAscentTest.class,
                 LateResonanceTest.class,
                 LittleTest.class,
                 MimicTest.class,

@@ -3,6 +3,7 @@ package dev.garrison.cluster;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.space.Row;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.update.ClientRounds;
@@ -35,6 +36,9 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     }
   }
 
+  /** A local attack, and the steps at which it is called. */
+  record TimedAttack(LocalAttack attack, AttackWindow window) {}
+
   /** What came with an update. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared
   private record Report(float loss, float[] averages) {}
@@ -47,11 +51,16 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   private final IntFunction<ImmutableList<Part>> sources;
   private final ImmutableList<Part> own;
   private final Transforms transforms;
-  private final List<LocalAttack> attacks;
-  private final RowHooks hooks;
+  private final List<TimedAttack> timedAttacks;
+  private final List<LocalAttack> allAttacks;
   private final SparseSender sparse;
   private final double stateDecay;
   private boolean closed;
+
+  /** Those whose windows contain the current step. */
+  private List<LocalAttack> attacks = List.of();
+
+  private RowHooks hooks = new RowHooks(List.of());
 
   /** Null except between a gradient that is computed ahead and the end of its step. */
   private Report ahead;
@@ -67,7 +76,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       int workers,
       IntFunction<ImmutableList<Part>> sources,
       Transforms transforms,
-      List<LocalAttack> attacks,
+      List<TimedAttack> attacks,
       double stateDecay,
       Seed run) {
     this.stateDecay = stateDecay;
@@ -77,15 +86,31 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     this.sources = sources;
     this.own = sources.apply(id);
     this.transforms = transforms;
-    this.attacks = List.copyOf(attacks);
-    this.hooks = new RowHooks(attacks);
+    this.timedAttacks = List.copyOf(attacks);
+    this.allAttacks = attacks.stream().map(TimedAttack::attack).toList();
+  }
+
+  /** Selects the attacks of a step. */
+  private void enter(long step) {
+    if (timedAttacks.isEmpty()) {
+      return;
+    }
+    List<LocalAttack> acting =
+        timedAttacks.stream()
+            .filter(timed -> timed.window().isOpenAt(step))
+            .map(TimedAttack::attack)
+            .toList();
+    if (!acting.equals(attacks)) {
+      attacks = acting;
+      hooks = new RowHooks(acting);
+    }
   }
 
   /**
    * Whether its proposals depend on nothing but its batches: others with the same send the same.
    */
   boolean isPlain() {
-    return transforms.arePure() && attacks.isEmpty();
+    return transforms.arePure() && allAttacks.isEmpty();
   }
 
   /** Whether its gradients follow from the run's seed. Those of a private site do not. */
@@ -110,7 +135,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   /** Whether it computes for itself, at the parameters as they are. */
   private boolean seesTrueParameters(LocalWork work) {
-    return !work.isAudit() && !Iterables.any(attacks, LocalAttack::corruptsParameters);
+    return !work.isAudit() && !Iterables.any(allAttacks, LocalAttack::corruptsParameters);
   }
 
   /**
@@ -122,6 +147,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
    */
   synchronized BatchGradient prepare(
       long step, LocalWork work, Parameters parameters, ComputeSlot bench, Row row) {
+    enter(step);
     begin(own, step, work, parameters, bench);
     return read(step, parameters, bench, row, new float[bench.lane().stateSize()]);
   }
@@ -149,6 +175,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       ComputeSlot bench,
       Row row,
       Supplier<float[]> scratch) {
+    enter(step);
     Optional<ClientRounds> client = own.getFirst().gradients().client();
     if (client.isPresent() && own.size() == 1 && seesTrueParameters(work)) {
       begin(own, step, work, parameters, bench);
@@ -202,6 +229,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
    */
   public synchronized WorkerOutcome compute(
       long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
+    enter(step);
     Report report = ahead;
     ahead = null;
     if (report == null) {
@@ -390,14 +418,14 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   @Override
   public State save() {
-    return State.ofEach("attack", attacks).putAll(State.of(sparse)).putAll(State.of(transforms));
+    return State.ofEach("attack", allAttacks).putAll(State.of(sparse)).putAll(State.of(transforms));
   }
 
   @Override
   public void load(State state) {
     state.loadInto(sparse);
     state.loadInto(transforms);
-    state.loadIntoEach("attack", attacks);
+    state.loadIntoEach("attack", allAttacks);
   }
 
   SparseSender sparse() {

@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.Attacker;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.attack.LocalAttacks;
@@ -112,17 +113,18 @@ public final class LogicalWorkers {
         part.weight());
   }
 
-  private static List<LocalAttack> attacks(
+  private static List<LogicalWorker.TimedAttack> attacks(
       PluginRegistry registry, Experiment experiment, WorkerSettings settings, int id) {
     Seed seed = settings.seed().derive("worker", id);
-    List<LocalAttack> attacks = new ArrayList<>();
+    List<LogicalWorker.TimedAttack> attacks = new ArrayList<>();
     BiConsumer<PluginSpec, IntPredicate> add =
         (spec, attacking) -> {
           int[] fellows = IntStream.range(0, settings.count()).filter(attacking).toArray();
           Attacker place = new Attacker(Arrays.binarySearch(fellows, id), fellows.length);
-          attacks.add(
+          LocalAttack attack =
               LocalAttacks.create(
-                  registry, spec, experiment, seed.derive("attack", attacks.size()), place));
+                  registry, spec, experiment, seed.derive("attack", attacks.size()), place);
+          attacks.add(new LogicalWorker.TimedAttack(attack, AttackWindow.of(registry, spec)));
         };
     Optional<PluginSpec> own = experiment.attackOn(id);
     own.ifPresent(spec -> add.accept(spec, other -> experiment.attackOn(other).equals(own)));

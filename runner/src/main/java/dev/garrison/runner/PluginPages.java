@@ -64,7 +64,7 @@ record PluginPages(PluginRegistry registry) {
     return page.toString();
   }
 
-  private static String page(PluginKind<?> kind, PluginDescription plugin) {
+  private String page(PluginKind<?> kind, PluginDescription plugin) {
     StringBuilder page = new StringBuilder();
     page.append("%s (%s)%n  %s%n".formatted(plugin.name(), kind.name(), plugin.summary()));
     Caution caution = plugin.type().getAnnotation(Caution.class);
@@ -92,6 +92,11 @@ record PluginPages(PluginRegistry registry) {
     }
     page.append(plugin.arguments().isEmpty() ? "  no arguments\n" : "  arguments:\n");
     for (ArgDescription argument : plugin.arguments()) {
+      page.append("    %s%n        %s%n".formatted(argument, argument.help()));
+    }
+    List<ArgDescription> shared = registry.sharedArguments(kind, plugin.name());
+    page.append(shared.isEmpty() ? "" : "  like every %s, it also takes:%n".formatted(kind.name()));
+    for (ArgDescription argument : shared) {
       page.append("    %s%n        %s%n".formatted(argument, argument.help()));
     }
     return page.toString();

@@ -3,6 +3,7 @@ package dev.garrison.attacks.python;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
@@ -34,11 +35,13 @@ final class ServedAttacks {
     PluginDescription plugin = describe(spec.name());
     Class<?> type = plugin.type();
     Seed run = context.get(Seed.class);
+    AttackWindow window = AttackWindow.of(BUNDLED, spec);
     if (PythonForger.class.isAssignableFrom(type)) {
       String name = spec.args().getOrDefault("name", "");
       return new ServedColluders(
           name,
           context.cohort(),
+          window,
           layers -> new PythonForger(name, run.derive("attack"), Optional.empty()));
     }
     String trainer =
@@ -48,12 +51,14 @@ final class ServedAttacks {
       return new ServedColluders(
           spec.name(),
           context.cohort(),
+          window,
           layers ->
               (ColludingAttack)
                   BUNDLED.create(Attack.KIND, spec, seeded.with(ParameterRanges.class, layers)));
     }
     Cohort cohort = context.cohort();
     return new ServedLocalAttack(
+        window,
         IntStream.range(cohort.n() - cohort.f(), cohort.n())
             .mapToObj(id -> local(spec, run.derive("worker", id).derive("attack", 0)))
             .toList());

@@ -9,6 +9,7 @@ import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.AttackCalls;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.ParameterRanges;
@@ -27,6 +28,7 @@ final class ServedColluders extends Served {
 
   private final String name;
   private final Cohort cohort;
+  private final AttackWindow window;
   private final ColludingAttack attack;
   private Optional<ServedRule> against = Optional.empty();
 
@@ -36,9 +38,14 @@ final class ServedColluders extends Served {
   /** What the attack's searches have learnt of the rule. */
   private State learnt = new State();
 
-  ServedColluders(String name, Cohort cohort, Function<ParameterRanges, ColludingAttack> builder) {
+  ServedColluders(
+      String name,
+      Cohort cohort,
+      AttackWindow window,
+      Function<ParameterRanges, ColludingAttack> builder) {
     this.name = name;
     this.cohort = cohort;
+    this.window = window;
     attack = builder.apply(received);
   }
 
@@ -61,7 +68,9 @@ final class ServedColluders extends Served {
   }
 
   private void forge(AdversaryView view, Row[] forged) {
-    if (view.honest().space().isHeap()) {
+    if (!window.isOpenAt(view.honest().step())) {
+      AttackWindow.sendHonestMean(view.honest(), forged);
+    } else if (view.honest().space().isHeap()) {
       attack.forge(view, Row.valuesOf(forged));
     } else {
       AttackCalls.forge(attack, view, forged);

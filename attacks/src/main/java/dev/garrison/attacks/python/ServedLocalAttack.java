@@ -2,6 +2,7 @@ package dev.garrison.attacks.python;
 
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.core.state.State;
 import java.io.IOException;
@@ -12,10 +13,14 @@ import java.util.List;
 final class ServedLocalAttack extends Served {
   private static final String STEPS = "steps";
 
+  private static final LocalAttack HONEST = new LocalAttack() {};
+
+  private final AttackWindow window;
   private final List<LocalAttack> attackers;
   private final long[] steps;
 
-  ServedLocalAttack(List<LocalAttack> attackers) {
+  ServedLocalAttack(AttackWindow window, List<LocalAttack> attackers) {
+    this.window = window;
     this.attackers = attackers;
     steps = new long[attackers.size()];
   }
@@ -33,8 +38,8 @@ final class ServedLocalAttack extends Served {
     int d = own.dimension() - count;
     float[] row = count == 0 ? own.row(0) : Arrays.copyOf(own.row(0), d);
     float[] statistics = Arrays.copyOfRange(own.row(0), d, d + count);
-    LocalAttack attack = attackers.get(own.worker(0));
     long number = asked < 0 ? steps[own.worker(0)] : asked;
+    LocalAttack attack = window.isOpenAt(number) ? attackers.get(own.worker(0)) : HONEST;
     boolean sent = attack.tamper(number, row);
     attack.distort(number, statistics);
     long delay = attack.delay(number).toNanos();

@@ -149,6 +149,7 @@ public record PluginTree(PluginRegistry registry) {
       String value = given.getOrDefault(argument.name(), argument.defaultValue());
       args.addProperty(argument.name(), value);
     }
+    registry.shared(kind, spec).args().forEach(args::addProperty);
     if (kind.equals(Experiment.KIND)) {
       StandardArguments.in(registry, spec).forEach(args::addProperty);
     }

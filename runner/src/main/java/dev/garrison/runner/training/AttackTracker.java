@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import com.google.common.collect.TreeRangeSet;
 import com.google.common.math.Stats;
 import dev.garrison.attacks.AttackTarget;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.cluster.attack.LocalAttacks;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.ExampleAccess;
@@ -44,6 +45,7 @@ final class AttackTracker {
   private static final double COMPLETE = 0.95;
 
   private final Optional<AttackTarget> acting;
+  private final AttackWindow window;
   private final Optional<AttackTarget> measured;
   private final Set<Integer> attackers;
 
@@ -64,6 +66,11 @@ final class AttackTracker {
     acting =
         first.or(
             () -> config.localAttack().flatMap(spec -> targeted(parts, Flags.LOCAL_ATTACK, spec)));
+    window =
+        (first.isPresent() ? config.attack() : config.localAttack())
+            .filter(_ -> acting.isPresent())
+            .map(spec -> AttackWindow.of(parts.registry(), spec))
+            .orElse(AttackWindow.ALWAYS);
     attackers = first.isPresent() ? config.population().byzantine() : config.population().local();
     measured = config.measuredAttack().map(spec -> asked(parts, spec)).or(() -> acting);
     participation =
@@ -113,7 +120,7 @@ final class AttackTracker {
     if (participation.isEmpty()
         || acting.isEmpty()
         || row.skipped()
-        || !acting.get().actsAt(number)) {
+        || !window.lets(acting.get(), number)) {
       return;
     }
     Set<Integer> drawn =
@@ -168,7 +175,8 @@ final class AttackTracker {
 
   /** Whether the attack would act again in a run twice as long: a pause has no lifespan. */
   private boolean continuesAfter(long steps) {
-    return LongStream.range(steps, 2 * steps).anyMatch(acting.orElseThrow()::actsAt);
+    return LongStream.range(steps, 2 * steps)
+        .anyMatch(step -> window.lets(acting.orElseThrow(), step));
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.AttackCalls;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.StepRequest;
@@ -37,6 +38,7 @@ public final class Adversary implements TypedStateful {
   private final KnownDefence defence;
   private Optional<ColludersModel> model = Optional.empty();
   private NoteSink notes = NoteSink.NONE;
+  private AttackWindow window = AttackWindow.ALWAYS;
 
   /**
    * @param colluders whose rows are forged
@@ -60,6 +62,12 @@ public final class Adversary implements TypedStateful {
   /** Sends the numbers that the attack notes to a sink, and returns this. */
   public Adversary notingTo(NoteSink sink) {
     notes = sink;
+    return this;
+  }
+
+  /** Limits the attack to some steps, and returns this. */
+  public Adversary within(AttackWindow steps) {
+    window = steps;
     return this;
   }
 
@@ -124,7 +132,7 @@ public final class Adversary implements TypedStateful {
       rows[next] = proposal instanceof Payload.Signs ? buffers.take() : proposal.handle();
       next++;
     }
-    AttackCalls.forge(attack, new AdversaryView(honest, present, cohort, defence, computed), rows);
+    window.forge(attack, new AdversaryView(honest, present, cohort, defence, computed), rows);
     ImmutableList<WorkerResult> forged = answers.build();
     for (int i = 0; i < rows.length; i++) {
       send(rows[i], forged.get(i).proposal(), buffers);
@@ -141,11 +149,11 @@ public final class Adversary implements TypedStateful {
   public void forge(long step, int[] honest, float[][] rows) {
     ImmutableSortedSet<Integer> byzantine = colluders.at(step);
     float[][] seen = Arrays.stream(honest).mapToObj(id -> rows[id]).toArray(float[][]::new);
-    AttackCalls.forge(
+    window.forge(
         attack,
         new AdversaryView(
             new Proposals(step, honest, seen).notingTo(notes), byzantine, cohort, defence),
-        byzantine.stream().map(id -> rows[id]).toArray(float[][]::new));
+        byzantine.stream().map(id -> Row.of(rows[id])).toArray(Row[]::new));
   }
 
   /** Encodes a forged row, as every worker encodes its own. */

@@ -10,6 +10,7 @@ import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.AttackTarget;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.LocalAttack;
@@ -320,6 +321,11 @@ public final class WorkerPlan implements StepsPerEpoch {
     return forging;
   }
 
+  /** Returns the steps to which the run limits the {@link #forgingAttack}, which must exist. */
+  public AttackWindow forgingWindow() {
+    return AttackWindow.of(parts.registry(), config.attack().orElseThrow());
+  }
+
   /** The attack that runs inside some workers, under whichever option it was given. */
   public Optional<LocalAttack> localAttack() {
     return local;
@@ -344,6 +350,7 @@ public final class WorkerPlan implements StepsPerEpoch {
     Colluders colluders = Colluders.of(config, parts.copies());
     return forging.map(attack ->
         new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec)
+            .within(forgingWindow())
             .notingTo(parts.notes().ofPlugins().withPrefix("attack/")));
   }
 
@@ -387,15 +394,20 @@ public final class WorkerPlan implements StepsPerEpoch {
       remarks.add(AttackNotes.DID_NOT_APPLY + "steps have no timeout");
     }
     long made = settings.attacked().stream().mapToLong(steps::applyAsLong).max().orElse(0);
-    if (local.orElse(null) instanceof TargetedAttack attack
-        && LongStream.range(0, made).noneMatch(attack::actsAt)) {
+    if (local.isPresent() && neverActs(local.get(), settings.localAttack().orElseThrow(), made)) {
       remarks.add(AttackNotes.NEVER_ACTED);
     }
-    if (forging.orElse(null) instanceof AttackTarget attack
-        && LongStream.range(0, steps.applyAsLong(0)).noneMatch(attack::actsAt)) {
+    if (forging.isPresent()
+        && neverActs(forging.get(), config.attack().orElseThrow(), steps.applyAsLong(0))) {
       remarks.add(AttackNotes.NEVER_ACTED);
     }
     return remarks;
+  }
+
+  private boolean neverActs(Attack attack, PluginSpec spec, long steps) {
+    AttackWindow window = AttackWindow.of(parts.registry(), spec);
+    boolean mayAct = steps == 0 && !(attack instanceof AttackTarget);
+    return !mayAct && LongStream.range(0, steps).noneMatch(step -> window.lets(attack, step));
   }
 
   /**

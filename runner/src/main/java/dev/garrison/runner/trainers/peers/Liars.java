@@ -8,9 +8,11 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.AttackCalls;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.NeighbourhoodAttack;
@@ -37,13 +39,15 @@ final class Liars implements ForwardingStateful {
   private static final int ALL = -1;
 
   private final Attack attack;
+  private final AttackWindow window;
   private final Network network;
   private final NoteSink notes;
   private final Table<Integer, Integer, float[]> messages = HashBasedTable.create();
   private final Set<String> remarks = new LinkedHashSet<>();
 
-  Liars(Attack attack, Network network, NoteSink notes) {
+  Liars(Attack attack, AttackWindow window, Network network, NoteSink notes) {
     this.attack = attack;
+    this.window = window;
     this.network = network;
     this.notes = notes;
   }
@@ -123,7 +127,9 @@ final class Liars implements ForwardingStateful {
   float[] say(
       long round, int victim, int speaker, float[][] models, BiConsumer<float[], float[]> answer) {
     float[] message = message(victim, speaker, models[victim].length);
-    if (attack instanceof NeighbourhoodAttack own) {
+    if (!window.isOpenAt(round)) {
+      AttackWindow.sendHonestMean(view(round, victim, models).honest(), Row.of(message));
+    } else if (attack instanceof NeighbourhoodAttack own) {
       AttackCalls.forge(
           own,
           new PeerView(

@@ -159,7 +159,8 @@ final class PeerComponents implements AutoCloseable {
             ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
             : exchange(algorithm);
     NoteSink attackNotes = NoteSink.ofPeers(parts.registry());
-    liars = plan.forgingAttack().map(all -> new Liars(all, network, attackNotes));
+    liars =
+        plan.forgingAttack().map(all -> new Liars(all, plan.forgingWindow(), network, attackNotes));
     course =
         only.isPresent()
             ? node(parts, meetings)

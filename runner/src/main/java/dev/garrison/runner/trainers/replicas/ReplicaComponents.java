@@ -12,6 +12,7 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.asynchronous.Kardam;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.codec.Float32;
@@ -110,14 +111,14 @@ final class ReplicaComponents implements AutoCloseable {
     serversAdversary =
         options
             .attack()
-            .map(spec -> colluding(parts.attack("trainer", spec)))
-            .map(attack ->
+            .map(spec ->
                 new Adversary(
-                        attack,
+                        colluding(parts.attack("trainer", spec)),
                         Colluders.always(liars),
                         servers,
                         new KnownDefence(median),
                         new Float32())
+                    .within(AttackWindow.of(parts.registry(), spec))
                     .notingTo(serverNotes));
     gradients =
         new Quorum(workers, heard.n(), population.byzantine(), seed.derive("first gradients"));

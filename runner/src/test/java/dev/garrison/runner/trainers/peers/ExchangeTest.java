@@ -14,6 +14,7 @@ import dev.garrison.aggregators.gossip.rules.AdmmIsvr;
 import dev.garrison.aggregators.gossip.rules.Gossip;
 import dev.garrison.aggregators.gossip.rules.PdmmIsvr;
 import dev.garrison.aggregators.gossip.rules.StaleGossip;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.gossip.NeighboursNoise;
 import dev.garrison.core.Seed;
 import dev.garrison.runner.config.Paces;
@@ -263,7 +264,7 @@ class ExchangeTest {
             OptionalInt.empty(),
             new int[NODES]);
     Liars.Lies lies =
-        new Liars(new NeighboursNoise(1, new Seed(1)), network, NoteSink.NONE)
+        new Liars(new NeighboursNoise(1, new Seed(1)), AttackWindow.ALWAYS, network, NoteSink.NONE)
             .sayToAll(0, new float[NODES][1], victim -> (lie, out) -> {});
     assertEquals(
         3,

@@ -11,6 +11,7 @@ import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.attacks.AdversaryView;
+import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.core.Stateful;
 import java.util.Arrays;
@@ -65,7 +66,7 @@ class LiarsTest {
   @Test
   void aLieIsForgedOnceInARoundForVictimsThatSeeTheSameNodes() {
     Sum attack = new Sum();
-    Liars liars = new Liars(attack, NETWORK, NoteSink.NONE);
+    Liars liars = new Liars(attack, AttackWindow.ALWAYS, NETWORK, NoteSink.NONE);
     assertArrayEquals(new double[] {7, 7, 15, 12}, lies(liars, 0));
     assertEquals(3, attack.calls);
     models[0][0] = 17;
@@ -76,7 +77,7 @@ class LiarsTest {
   @Test
   void suchVictimsGetTheSameArray() {
     Liars.Lies lies =
-        new Liars(new Sum(), NETWORK, NoteSink.NONE)
+        new Liars(new Sum(), AttackWindow.ALWAYS, NETWORK, NoteSink.NONE)
             .sayToAll(0, models, victim -> (message, out) -> {});
     assertSame(lies.of(0, 4), lies.of(1, 4));
   }
@@ -85,7 +86,8 @@ class LiarsTest {
   void anAttackWithMemoryIsAskedForEveryVictim() {
     Sum attack = new SumWithMemory();
     assertArrayEquals(
-        new double[] {7, 7, 15, 12}, lies(new Liars(attack, NETWORK, NoteSink.NONE), 0));
+        new double[] {7, 7, 15, 12},
+        lies(new Liars(attack, AttackWindow.ALWAYS, NETWORK, NoteSink.NONE), 0));
     assertEquals(4, attack.calls);
   }
 
