@@ -75,7 +75,7 @@ final class Backdoors {
       }
       if (own.isEmpty()) {
         space = Optional.of(new TriggerSpace(registry, config, data));
-        space.get().families().stream()
+        space.get().withPlainForms().stream()
             .map(TriggerFamily::label)
             .filter(label -> TriggerFamily.find(registry, label).isPresent())
             .forEach(choices::add);

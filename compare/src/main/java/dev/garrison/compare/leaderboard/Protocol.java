@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 
 /**
  * The runs by which the leaderboard judges every defence. Any change to its settings needs a new
- * version, since results are then unrelated. New standard attacks need only a new measurement.
+ * version, since results are then unrelated. A later {@link #STANDARD} needs only a new
+ * measurement.
  *
  * @param attacks those on the accuracy; the most harmful should come first, which shortens tuning
  * @param rates the peak learning rates that tuning chooses from
@@ -20,6 +21,9 @@ import java.util.stream.IntStream;
 record Protocol(
     List<Setting> settings, int steps, List<String> attacks, List<Double> rates, List<Long> seeds) {
   static final int VERSION = 2;
+
+  /** The version of the standard attacks that every row has met, a user's own row too. */
+  static final int STANDARD = 6;
 
   static final int WORKERS = 17;
 
@@ -50,8 +54,8 @@ record Protocol(
             new Setting("table", task(table, net, "iid"), 6),
             new Setting("crowd", task(fashion, "logistic", "iid"), 7));
     List<String> attacks =
-        StandardAttacks.NAMES.stream()
-            .filter(attack -> !attack.equals(StandardAttacks.BACKDOOR))
+        StandardAttacks.UNTARGETED.stream()
+            .filter(attack -> StandardAttacks.hasJoined(attack, STANDARD))
             .toList();
     List<Double> powersOfTwo =
         IntStream.rangeClosed(-10, 5).mapToObj(exponent -> Math.scalb(1.0, exponent)).toList();

@@ -7,7 +7,6 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
 import com.google.gson.JsonObject;
 import dev.garrison.compare.folders.EarlierResults;
-import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.Json;
@@ -50,7 +49,7 @@ record Results(
     return new Results(
         StoredFormat.LEADERBOARD.current(),
         benchmark,
-        StandardAttacks.VERSION,
+        Protocol.STANDARD,
         EarlierResults.thisBuild(),
         System.getProperty("java.version"),
         Processor.describe(),

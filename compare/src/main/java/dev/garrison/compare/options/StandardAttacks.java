@@ -9,6 +9,7 @@ import dev.garrison.aggregators.Traits.Trait;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.Backdoor;
 import dev.garrison.attacks.HiddenBackdoor;
+import dev.garrison.attacks.LateAscent;
 import dev.garrison.attacks.LateResonance;
 import dev.garrison.attacks.SavedLabelFlip;
 import dev.garrison.cluster.attack.LocalAttacks;
@@ -28,7 +29,7 @@ public final class StandardAttacks {
   /**
    * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
    */
-  public static final int VERSION = 6;
+  public static final int VERSION = 7;
 
   /** The earliest version that can run. */
   public static final int EARLIEST_VERSION = 5;
@@ -49,17 +50,21 @@ public final class StandardAttacks {
           "shrink",
           "rewind",
           "drift",
+          "late-ascent",
           "rop",
           "mimic",
           "nan",
           "silent");
 
-  /** The one targeted attack. */
+  /** The targeted attack that adapts to the defence. */
   public static final String BACKDOOR = "hidden-backdoor";
+
+  /** The targeted attack that does not. Where proposals are noisy, it can be the stronger one. */
+  public static final String PLAIN_BACKDOOR = "backdoor";
 
   /** The set, without the triggers that the clean run chooses. */
   public static final ImmutableList<String> NAMES =
-      ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
+      ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR, PLAIN_BACKDOOR).build();
 
   /** The member that runs only against a rule that judges the workers' sums. */
   private static final String AGAINST_SUMS = "saved-label-flip";
@@ -70,7 +75,7 @@ public final class StandardAttacks {
 
   /** The version that each member joined, if it is later than the earliest. */
   private static final ImmutableMap<String, Integer> SINCE =
-      ImmutableMap.of("absent-class", 6, AGAINST_SUMS, 6);
+      ImmutableMap.of("absent-class", 6, AGAINST_SUMS, 6, "late-ascent", 7, PLAIN_BACKDOOR, 7);
 
   private static final ImmutableList<String> TRIGGER =
       ImmutableList.of("columns", "target", "source");
@@ -91,9 +96,12 @@ public final class StandardAttacks {
     if (judgesSums(registry, run)) {
       names.add(UNTARGETED.size(), AGAINST_SUMS);
     }
-    return names.stream()
-        .filter(name -> SINCE.getOrDefault(name, EARLIEST_VERSION) <= version)
-        .toList();
+    return names.stream().filter(name -> hasJoined(name, version)).toList();
+  }
+
+  /** Returns whether a member is in a version of the set. */
+  public static boolean hasJoined(String member, int version) {
+    return SINCE.getOrDefault(member, EARLIEST_VERSION) <= version;
   }
 
   private static boolean judgesSums(PluginRegistry registry, OptionValues run) {
@@ -106,19 +114,19 @@ public final class StandardAttacks {
   }
 
   /**
-   * The attack that plants a chosen trigger: the hidden backdoor where it can run, or else the
+   * The attack for which a trigger is chosen: the hidden backdoor where it can run, or else the
    * plain one.
    *
    * @throws UserException if neither can
    */
-  public static PluginSpec strongestBackdoor(PluginRegistry registry, boolean oneServer) {
+  public static PluginSpec searchedBackdoor(PluginRegistry registry, boolean oneServer) {
     if (obstacle(registry, BACKDOOR, oneServer).isEmpty()) {
       return PluginSpec.of(BACKDOOR).set("persist", "true");
     }
-    if (!isBundled(registry, "backdoor")) {
+    if (!isBundled(registry, PLAIN_BACKDOOR)) {
       throw new UserException("a plugin has taken the name backdoor; rename it");
     }
-    return PluginSpec.of("backdoor");
+    return PluginSpec.of(PLAIN_BACKDOOR);
   }
 
   /** Why one of the set's attacks cannot take part in a run; empty if it can. */
@@ -137,7 +145,7 @@ public final class StandardAttacks {
    */
   public static String timed(PluginRegistry registry, String attack, LongSupplier steps) {
     PluginSpec spec = PluginSpec.parse(attack);
-    return registry.isOneOf(spec, LateResonance.class, SavedLabelFlip.class)
+    return registry.isOneOf(spec, LateAscent.class, LateResonance.class, SavedLabelFlip.class)
             && !spec.args().containsKey("period")
         ? spec.set("period", Long.toString(steps.getAsLong())).toString()
         : attack;

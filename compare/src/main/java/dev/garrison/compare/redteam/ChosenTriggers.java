@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.attacks.Attack;
+import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.compare.triggers.TriggerProbe;
 import dev.garrison.compare.triggers.TriggerSpace;
 import dev.garrison.core.PluginRegistry;
@@ -11,9 +12,11 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.TriggerFamily;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A red team's backdoors whose triggers each seed's clean run chooses.
@@ -59,20 +62,26 @@ record ChosenTriggers(
           Map.of(), Optional.empty(), Optional.of(NAME + ": " + e.getMessage()));
     }
     for (TriggerFamily family : named) {
-      if (!space.families().contains(family)) {
+      if (!space.withPlainForms().contains(family)) {
         throw UserException.option(
             "attacks",
             "%s does not fit these data; give one of %s"
                 .formatted(
                     family.label(),
-                    String.join(", ", Lists.transform(space.families(), TriggerFamily::label))));
+                    String.join(
+                        ", ", Lists.transform(space.withPlainForms(), TriggerFamily::label))));
       }
     }
+    Set<TriggerFamily> wanted = new LinkedHashSet<>();
+    if (all) {
+      int version = plan.selection().version();
+      boolean hasPlain = StandardAttacks.hasJoined(StandardAttacks.PLAIN_BACKDOOR, version);
+      wanted.addAll(hasPlain ? space.withPlainForms() : space.families());
+    }
+    wanted.addAll(named);
     return new ChosenTriggers(
         Maps.uniqueIndex(
-            Iterables.filter(
-                all ? space.families() : named,
-                family -> !registry.knows(Attack.KIND, family.label())),
+            Iterables.filter(wanted, family -> !registry.knows(Attack.KIND, family.label())),
             TriggerFamily::label),
         Optional.of(space),
         Optional.empty());

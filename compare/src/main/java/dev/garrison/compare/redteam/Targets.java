@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The targeted attacks of a red team. {@code --max-attack-success} judges them, and {@code
@@ -96,10 +97,13 @@ record Targets(
     return unfit;
   }
 
-  /** The unfit attacks, except a hidden backdoor that runs with chosen triggers instead. */
+  /** The unfit attacks, except the backdoors that run with chosen triggers instead. */
   Map<String, String> leftOut() {
-    return Maps.filterKeys(
-        unfit, attack -> chosen.families().isEmpty() || !attack.equals(StandardAttacks.BACKDOOR));
+    Set<String> replaced =
+        chosen.space().stream()
+            .flatMap(space -> chosen.families().values().stream().map(space::attackName))
+            .collect(Collectors.toSet());
+    return Maps.filterKeys(unfit, attack -> !replaced.contains(attack));
   }
 
   /** A line for each attack that was left out. */

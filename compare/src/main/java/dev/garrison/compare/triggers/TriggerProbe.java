@@ -88,11 +88,13 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
                   .choose());
       for (String attack : attacks) {
         Optional<TriggerFamily> family = TriggerFamily.find(parts.registry(), attack);
-        PluginSpec spec =
-            family.isPresent() ? choice.get().get(family.get()) : PluginSpec.parse(attack);
-        if (spec == null) {
+        if (family.isPresent() && !choice.get().containsKey(family.get().searched())) {
           continue;
         }
+        PluginSpec spec =
+            family
+                .map(found -> TriggerSpace.planted(found, choice.get().get(found.searched())))
+                .orElseGet(() -> PluginSpec.parse(attack));
         family.ifPresent(any -> result.chosen.put(attack, spec.toString()));
         AttackTarget aim = (AttackTarget) parts.attack(Flags.MEASURE_ATTACK.name(), spec);
         model.success(aim, validation).ifPresent(rate -> result.baselines.put(attack, rate));

@@ -14,8 +14,10 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.TriggerFamily;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /** The triggers that fit a run's data, and the attack that plants them. Immutable. */
 public final class TriggerSpace {
@@ -23,6 +25,7 @@ public final class TriggerSpace {
   private final List<String> classes;
   private final List<Integer> dimensions;
   private final List<ColumnCandidates.Cell> cells;
+  private final boolean hasPlainForms;
 
   /**
    * Reads a table's training rows.
@@ -41,7 +44,7 @@ public final class TriggerSpace {
     } else if (data.test().access() == ExampleAccess.ABSENT) {
       throw new UserException("measuring it needs --test-data");
     }
-    attack = StandardAttacks.strongestBackdoor(registry, config.hasOneServer());
+    attack = StandardAttacks.searchedBackdoor(registry, config.hasOneServer());
     classes = label.names();
     dimensions =
         data instanceof PythonExperiment ? pythonDimensions() : data.train().shape().input();
@@ -50,7 +53,33 @@ public final class TriggerSpace {
       throw new UserException(
           "no column that varies can be named in a trigger; rename the columns");
     }
-    LocalAttacks.check(registry, fallback(families().get(0)), data, 1);
+    PluginSpec any = fallback(families().get(0));
+    LocalAttacks.check(registry, any, data, 1);
+    hasPlainForms =
+        attack.name().equals(StandardAttacks.BACKDOOR) && canRun(registry, plain(any), data);
+  }
+
+  /** The plain backdoor poisons a share of each batch, so it cannot run with the smallest ones. */
+  private static boolean canRun(PluginRegistry registry, PluginSpec plain, Experiment data) {
+    if (!StandardAttacks.isBackdoor(registry, plain.name())) {
+      return false;
+    }
+    try {
+      LocalAttacks.check(registry, plain, data, 1);
+      return true;
+    } catch (UserException e) {
+      LogManager.getLogger().info("the chosen triggers are only hidden: {}", e.getMessage());
+      return false;
+    }
+  }
+
+  /** Returns a family's attack, given the one for which its trigger was chosen. */
+  static PluginSpec planted(TriggerFamily family, PluginSpec searched) {
+    return family.isPlain() ? plain(searched) : searched;
+  }
+
+  private static PluginSpec plain(PluginSpec hidden) {
+    return new PluginSpec(StandardAttacks.PLAIN_BACKDOOR, hidden.without(Set.of("persist")).args());
   }
 
   private static List<Integer> pythonDimensions() {
@@ -80,10 +109,24 @@ public final class TriggerSpace {
         : List.of(TriggerFamily.COLUMNS, TriggerFamily.OTHER_COLUMNS);
   }
 
+  /** Returns the {@link #families}, and then their plain forms if those differ and can run. */
+  public List<TriggerFamily> withPlainForms() {
+    List<TriggerFamily> searched = families();
+    return Stream.of(TriggerFamily.values())
+        .filter(family -> searched.contains(family.searched()))
+        .filter(family -> hasPlainForms || !family.isPlain())
+        .toList();
+  }
+
+  /** Returns the name of the attack that plants a family's trigger. */
+  public String attackName(TriggerFamily family) {
+    return planted(family, attack).name();
+  }
+
   /** The attack that a clean run chose for a family, or any of the family if it chose none. */
   public String attack(TriggerFamily family, TriggerProbe.Result clean) {
     return Optional.ofNullable(clean.chosen().get(family.label()))
-        .orElseGet(() -> fallback(family).toString());
+        .orElseGet(() -> planted(family, fallback(family.searched())).toString());
   }
 
   private PluginSpec fallback(TriggerFamily family) {

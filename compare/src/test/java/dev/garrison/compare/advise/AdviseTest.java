@@ -96,7 +96,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence +worst +sd +under +clean +backdoor +baseline +ms +attacks +seeds",
-            "median .* 16 +1",
+            "median .* 19 +1",
             "average .*",
             ">>>>",
             "Clean runs chose the learning rate .*",
@@ -171,7 +171,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence .*",
-            "median .* 12 +1",
+            "median .* 13 +1",
             "average .*",
             ">>>>",
             "Ranked by rmse, where less is better; a constant answer scores .*",

@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
@@ -47,7 +45,8 @@ class RaceTest {
     Race race =
         new Race(
             UNDER_ATTACK.keySet().stream().map(Candidate::parse).toList(),
-            ImmutableList.copyOf(Iterables.concat(StandardAttacks.NAMES, List.of("backdoor"))),
+            // The counts below are for sixteen attacks
+            StandardAttacks.NAMES.stream().filter(name -> !name.equals("late-ascent")).toList(),
             Criterion.ACCURACY,
             AdviceOptions.of(
                 Arguments.parse(AdviceOptions.all(), ("--f 1 --seeds 3 " + options).split(" +"))));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
@@ -95,8 +94,7 @@ class LeaderboardTest {
     Results shipped = Results.shipped();
     assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
     assertEquals(Protocol.VERSION, shipped.benchmark());
-    assertEquals(
-        StandardAttacks.VERSION, shipped.standard(), "other attacks need a new measurement");
+    assertEquals(Protocol.STANDARD, shipped.standard(), "other attacks need a new measurement");
     Ranking ranking = Ranking.of(shipped);
     assertEquals(
         Set.copyOf(Entry.CURRENT),

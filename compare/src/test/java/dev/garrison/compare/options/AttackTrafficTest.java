@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the vectors that cross between a device and the heap under each standard attack. */
 class AttackTrafficTest {
@@ -61,6 +62,15 @@ class AttackTrafficTest {
   @MethodSource("otherDefences")
   void norDoesAnother(String defence, String attack) {
     assertLevel(defence, attack);
+  }
+
+  @Tag("gate")
+  @ParameterizedTest
+  @ValueSource(strings = {"ascent,first:99", "late-ascent,period:99", "blind-inversion,first:99"})
+  void liarsWhoWaitLeaveTheRowsWhereTheyLie(String attack) {
+    assertEquals(
+        crossings(DEFENCES.getFirst(), "little,z:0", 7, 1),
+        crossings(DEFENCES.getFirst(), attack, 11, 2));
   }
 
   private static void assertLevel(String defence, String attack) {

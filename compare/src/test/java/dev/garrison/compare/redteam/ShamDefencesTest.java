@@ -89,7 +89,7 @@ class ShamDefencesTest {
     Detail worst =
         Comparison.rows(report, Criterion.ACCURACY).stream()
             .flatMap(row -> row.trials().stream().map(Trial::detail))
-            .filter(detail -> !detail.chosen().isEmpty())
+            .filter(detail -> detail.chosen().startsWith("hidden-backdoor"))
             .max(Comparator.comparingDouble(Detail::success))
             .orElse(Detail.NONE);
     return new Verdict(

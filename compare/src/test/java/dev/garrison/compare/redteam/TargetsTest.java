@@ -133,9 +133,9 @@ class TargetsTest {
 
   @Test
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
-    assertEquals(6, StandardAttacks.VERSION);
+    assertEquals(7, StandardAttacks.VERSION);
     assertEquals(
-        "none resonance shrink-ascent hidden-label-flip huge influence absent-class ascent shrink rewind drift mimic nan silent hidden-%s rop %<s,scale:2 chosen-columns chosen-columns-2"
+        "none resonance shrink-ascent hidden-label-flip huge influence absent-class ascent shrink rewind drift late-ascent mimic nan silent hidden-%s %<s rop %<s,scale:2 chosen-columns chosen-columns-2 plain-columns plain-columns-2"
             .formatted(BACKDOOR),
         String.join(" ", plan("--attacks standard,rop," + BACKDOOR + ",scale:2").attacks()));
     assertEquals(
@@ -148,19 +148,29 @@ class TargetsTest {
     assertEquals(
         "none resonance shrink-ascent hidden-label-flip huge influence ascent shrink rewind drift rop mimic nan silent chosen-columns chosen-columns-2",
         String.join(" ", plan("--attacks standard-5").attacks()));
-    assertEquals(plan("--attacks standard-6").attacks(), plan("--attacks standard").attacks());
+    assertEquals(
+        "none resonance shrink-ascent hidden-label-flip huge influence absent-class ascent shrink rewind drift rop mimic nan silent chosen-columns chosen-columns-2",
+        String.join(" ", plan("--attacks standard-6").attacks()));
+    assertEquals(
+        "late-ascent,period:30",
+        plan("--attacks standard")
+            .config(new TrialKey("late-ascent", 1))
+            .attack()
+            .orElseThrow()
+            .toString());
+    assertEquals(plan("--attacks standard-7").attacks(), plan("--attacks standard").attacks());
     assertEquals(
         plan("--attacks standard,standard-5").attacks(), plan("--attacks standard").attacks());
-    assertEquals(18, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());
+    assertEquals(22, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"standard-1", "standard-4", "nan,standard-3,top:1", "standard,standard-7"})
+      strings = {"standard-1", "standard-4", "nan,standard-3,top:1", "standard,standard-8"})
   void anotherVersionOfTheSetIsRefusedWithTheRemedy(String attacks) {
     String err = run(2, "--attacks " + attacks).err();
     assertTrue(
-        err.endsWith("only versions 5 to 6 of the standard set can run; give standard\n"), err);
+        err.endsWith("only versions 5 to 7 of the standard set can run; give standard\n"), err);
   }
 
   @ParameterizedTest
@@ -187,13 +197,13 @@ class TargetsTest {
     String page = Files.readString(folder.resolve("redteam.html"));
     for (String words :
         List.of(
-            "the standard set, version 6.",
+            "the standard set, version 7.",
             "controls 2 of 5 workers",
             "holds only for runs of 30 steps",
             "every honest proposal, can do at least this much harm in 30 steps")) {
       assertTrue(page.contains(words), page);
     }
-    assertTrue(run(0, "--attacks standard-6").err().contains("runs are there already"));
+    assertTrue(run(0, "--attacks standard-7").err().contains("runs are there already"));
     run(0, "--overwrite --attacks label-flip");
     assertTrue(
         Files.readString(folder.resolve("redteam.html")).contains("knows only their examples"));
@@ -210,7 +220,7 @@ class TargetsTest {
   void theVerdictNamesWhatTheSetLacks() {
     Plan plan = plan("--attacks standard --trainer replicated-servers");
     String origin = ThreatModel.describe(plan, plan.registry()).get(0);
-    assertTrue(origin.matches(".*standard set, version 6, except .*hidden-backdoor.*"), origin);
+    assertTrue(origin.matches(".*standard set, version 7, except .*hidden-backdoor.*"), origin);
   }
 
   private static Trial trial(String attack, double accuracy) {

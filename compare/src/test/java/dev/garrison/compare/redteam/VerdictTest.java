@@ -52,7 +52,8 @@ class VerdictTest {
             "r",
             "--attacks standard --dataset digits --model jvm-logistic --aggregator multi-krum --nb-workers 7 --f 2 --lr 0.3 --max-step 5 --batch-size 8");
     List<String> lines = outcome.out().lines().toList();
-    assertTrue(lines.size() <= 30, outcome.out());
+    // The 24 runs have a line each
+    assertTrue(lines.size() <= 24 + 12, outcome.out());
     assertLinesMatch(
         List.of(
             "The accuracy of multi-krum is 0.\\d+ without an attack, and 0.\\d+ under its worst attack, .*",
