@@ -8,6 +8,7 @@ import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.aggregators.space.Term;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.marks.Shorthand;
 import dev.garrison.core.state.ForwardingStateful;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,9 @@ import java.util.List;
  * like private gradients and model deltas.
  *
  * <p>Shapes: n rows of length d in, one out. Formula: the chain A is {@link Winsorize} and {@link
- * Caf}, or without {@code clamp} only the latter. Each worker has a balance b_i, which starts at
+ * Caf}, or without {@code clamp} only the latter. With {@code tempered}, {@link Tempered} replaces
+ * caf, and gives no vote to a row that is over three times as far from caf's result as the median
+ * row. It clips at the (f + 1)-th greatest norm. Each worker has a balance b_i, which starts at
  * zero and sums its rows less the results. (1) Take m = A(x_i), and the lower median σ of the
  * distances ‖x_i − m‖. (2) Add x_i − m to b_i for each row within 3σ of m. (3) The correction c is
  * A(b_i) / 10 over this step's workers, shortened to at most 0.3σ, and multiplied by their share of
@@ -31,10 +34,11 @@ import java.util.List;
  * reported influence is its weight in m.
  *
  * <p>Guarantee: the output is within 0.3σ of m, and σ is at most the distance from m to the
- * farthest honest row. Nothing more is proved. A lie passes while its sum stays within the spread
- * of the honest sums, and where workers hold different data, that spread grows with every step.
- * Backdoors can pass. If more than f workers lie in turn, they can steer the whole correction.
- * Under sampling, the correction shrinks with the sample's share.
+ * farthest honest row. With {@code tempered}, m is within 5ρ of caf's result, where ρ is the
+ * distance from that result to the farthest honest row. Nothing more is proved. A lie passes while
+ * its sum stays within the spread of the honest sums, and where workers hold different data, that
+ * spread grows with every step. Backdoors can pass. If more than f workers lie in turn, they can
+ * steer the whole correction. Under sampling, the correction shrinks with the sample's share.
  *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: twice the
  * chain's, and 7·n·d operations; a state of d floats for each worker that was ever heard.
@@ -89,16 +93,27 @@ public final class Anchored implements RowRule, ForwardingStateful {
               name = "clamp",
               value = "true",
               help = "whether to winsorize, which erases a change that at most f workers make")
-          boolean clamp) {
+          boolean clamp,
+      @Arg(
+              name = "tempered",
+              value = "false",
+              help = "whether tempered replaces caf, which keeps what few workers know")
+          boolean tempered) {
     this.cohort = cohort;
     this.clamp = clamp;
     this.rows = new FiniteRows(Anchored.class, cohort);
-    this.ofRows = chain(cohort, clamp);
-    this.ofBalances = chain(cohort, clamp);
+    this.ofRows = chain(cohort, clamp, tempered);
+    this.ofBalances = chain(cohort, clamp, tempered);
   }
 
-  private static RowRule chain(Cohort cohort, boolean clamp) {
-    Caf filter = new Caf(cohort);
+  /** Creates the rule with {@link Caf}. */
+  @Shorthand
+  public Anchored(Cohort cohort, boolean clamp) {
+    this(cohort, clamp, false);
+  }
+
+  private static RowRule chain(Cohort cohort, boolean clamp, boolean tempered) {
+    RowRule filter = tempered && cohort.f() > 0 ? new Tempered(cohort, true) : new Caf(cohort);
     return clamp ? new Pipeline(List.of(new Winsorize(cohort)), filter) : filter;
   }
 

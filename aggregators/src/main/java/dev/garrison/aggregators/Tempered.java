@@ -5,6 +5,7 @@ import dev.garrison.aggregators.algorithms.WeightedMedian;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * A weighted mean in which {@link Caf} decides only a part of the weight. The rest goes to all
@@ -42,6 +43,10 @@ public final class Tempered implements RowRule {
   /** A cosine from a distance loses as many digits as the ratio of the two norms has. */
   private static final double MAX_NORM_RATIO = 100;
 
+  /** In median distances from caf's result, the farthest unclipped row that has a vote. */
+  private static final double MAX_DEVIATION = 3;
+
+  private final boolean unclipped;
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();
 
@@ -51,6 +56,18 @@ public final class Tempered implements RowRule {
    * @param cohort n ≥ 2f + 1
    */
   public Tempered(Cohort cohort) {
+    this(cohort, false);
+  }
+
+  /**
+   * Creates the rule.
+   *
+   * @param unclipped whether no fixed clipping comes before it, as in {@link Anchored}. Then a row
+   *     gets no vote if it is over three times as far from caf's result as the median row, and C is
+   *     the (f + 1)-th greatest norm, since a minority's honest rows may be the longer ones.
+   */
+  Tempered(Cohort cohort, boolean unclipped) {
+    this.unclipped = unclipped;
     this.rows = new MeasuredRows(Tempered.class, cohort);
   }
 
@@ -62,8 +79,11 @@ public final class Tempered implements RowRule {
         Caf.ofDistances(proposals, rows, geometry, full).weights(rows.count() - 2 * rows.f());
     double[] squaredNorms = proposals.space().squaredNorms(rows.handles());
     double[] lengths = Arrays.stream(squaredNorms).map(Math::sqrt).toArray();
-    double limit = WeightedMedian.lower(lengths, rows.weights());
-    double[] votes = votes(lengths, squaredNorms);
+    double limit =
+        unclipped
+            ? Arrays.stream(lengths).sorted().toArray()[lengths.length - 1 - rows.f()]
+            : WeightedMedian.lower(lengths, rows.weights());
+    double[] votes = votes(voters(weights), lengths, squaredNorms);
     double allVotes = Arrays.stream(votes).sum();
     for (int i = 0; i < weights.length; i++) {
       double clipping = lengths[i] <= limit ? 1 : limit / lengths[i];
@@ -73,11 +93,30 @@ public final class Tempered implements RowRule {
     rows.sum(weights, out);
   }
 
-  private double[] votes(double[] lengths, double[] squaredNorms) {
+  /** Returns which rows are near enough to the mean with these weights. */
+  private boolean[] voters(double[] weights) {
+    boolean[] near = new boolean[weights.length];
+    if (!unclipped) {
+      Arrays.fill(near, true);
+      return near;
+    }
+    double[] distances = new double[weights.length];
+    geometry.distances(weights, distances);
+    double median = Arrays.stream(distances).sorted().toArray()[(distances.length - 1) / 2];
+    for (int i = 0; i < near.length; i++) {
+      near[i] = distances[i] <= MAX_DEVIATION * median;
+    }
+    return near;
+  }
+
+  private double[] votes(boolean[] voters, double[] lengths, double[] squaredNorms) {
     double[] alignments = new double[lengths.length];
     Arrays.fill(alignments, 1);
     for (int i = 0; i < lengths.length; i++) {
       for (int j = 0; j < i; j++) {
+        if (!voters[i] || !voters[j]) {
+          continue;
+        }
         double cosine = cosine(i, j, lengths[i], lengths[j], squaredNorms);
         // The guarantee needs this limit, which rounding could exceed
         double squared = Math.min(1, cosine * cosine);
@@ -85,7 +124,9 @@ public final class Tempered implements RowRule {
         alignments[j] += squared;
       }
     }
-    return Arrays.stream(alignments).map(alignment -> 1 / Math.sqrt(alignment)).toArray();
+    return IntStream.range(0, voters.length)
+        .mapToDouble(i -> voters[i] ? 1 / Math.sqrt(alignments[i]) : 0)
+        .toArray();
   }
 
   private double cosine(int i, int j, double first, double second, double[] squaredNorms) {

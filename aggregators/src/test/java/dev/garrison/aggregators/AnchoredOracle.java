@@ -8,10 +8,12 @@ import java.util.stream.IntStream;
 /** The formula of {@link Anchored} for finite rows, in double, slowly and obviously. */
 final class AnchoredOracle {
   private final boolean clamp;
+  private final boolean tempered;
   private final Map<Integer, double[]> balances = new HashMap<>();
 
-  AnchoredOracle(boolean clamp) {
+  AnchoredOracle(boolean clamp, boolean tempered) {
     this.clamp = clamp;
+    this.tempered = tempered;
   }
 
   double[] step(int[] workers, double[][] rows, int f) {
@@ -46,6 +48,9 @@ final class AnchoredOracle {
   }
 
   private double[] chain(double[][] rows, int f) {
-    return new CafTest().oracle(clamp ? new WinsorizeTest().oracle(rows, f, 0) : rows, f);
+    double[][] clamped = clamp ? new WinsorizeTest().oracle(rows, f, 0) : rows;
+    return tempered && f > 0
+        ? TemperedTest.oracle(clamped, f, true)
+        : new CafTest().oracle(clamped, f);
   }
 }

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AnchoredTest extends AggregatorContract {
@@ -26,7 +27,7 @@ class AnchoredTest extends AggregatorContract {
 
   @Override
   protected double[] oracle(double[][] rows, int f) {
-    return new AnchoredOracle(true).step(IntStream.range(0, rows.length).toArray(), rows, f);
+    return new AnchoredOracle(true, false).step(IntStream.range(0, rows.length).toArray(), rows, f);
   }
 
   /** Sums over the rows run in their order. */
@@ -76,10 +77,10 @@ class AnchoredTest extends AggregatorContract {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void followsItsOracleWhileWorkersComeAndGo(boolean clamp) {
-    Anchored rule = new Anchored(COHORT, clamp);
-    AnchoredOracle oracle = new AnchoredOracle(clamp);
+  @CsvSource({"true, false", "false, false", "false, true"})
+  void followsItsOracleWhileWorkersComeAndGo(boolean clamp, boolean tempered) {
+    Anchored rule = new Anchored(COHORT, clamp, tempered);
+    AnchoredOracle oracle = new AnchoredOracle(clamp, tempered);
     Random random = new Random(3);
     for (int step = 0; step < 25; step++) {
       int[] workers = random.ints(0, 12).distinct().limit(9 - step % 3).sorted().toArray();
@@ -123,6 +124,44 @@ class AnchoredTest extends AggregatorContract {
       rule.aggregate(noise(random));
       assertFalse(Arrays.equals(before, rule.state().get("worker4")), name);
     });
+  }
+
+  @Test
+  void temperedGivesNoVoteToACrudeLieAmongRowsThatAgree() {
+    hostileRows(D)
+        .forEach((name, lie) -> {
+          float[][] rows = noise(new Random(5));
+          for (float[] row : rows) {
+            for (int c = 0; c < D; c++) {
+              row[c] = 10 + row[c] / 100;
+            }
+          }
+          rows[2] = lie;
+          rows[6] = lie;
+          // The honest values deviate by 0.01, and a vote would move the result by about 1
+          assertArrayEquals(
+              Rows.filled(D, 10), new Anchored(COHORT, false, true).aggregate(rows), 0.05f, name);
+        });
+  }
+
+  @Test
+  void temperedKeepsAPartOfWhatOnlyFWorkersKnow() {
+    float[][] rows = noise(new Random(6));
+    for (int i = 0; i < rows.length; i++) {
+      rows[i][0] = i < COHORT.f() ? 20 : 0;
+    }
+    // The two rows are clipped to about half their length, and have about a sixth of the votes
+    assertEquals(0, new Anchored(COHORT, false).aggregate(rows)[0], 0.1);
+    assertEquals(1.1, new Anchored(COHORT, false, true).aggregate(rows)[0], 0.3);
+  }
+
+  @Test
+  void temperedDoesNotShortenTheLongerRowsOfOverFWorkers() {
+    float[][] rows = {{2}, {2}, {2}, {-3}, {-3}};
+    // The rows lie on one line, so they have equal votes. Their mean is 0
+    float caf = new Caf(new Cohort(5, 1)).aggregate(rows)[0];
+    Tempered rule = new Tempered(new Cohort(5, 1), true);
+    assertEquals(0.3 * caf, rule.aggregate(rows)[0], 1e-5);
   }
 
   @Test

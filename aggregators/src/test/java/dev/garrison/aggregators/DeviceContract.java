@@ -68,6 +68,7 @@ public abstract class DeviceContract {
         "clipping,threshold:4 tempered",
         "clipping,threshold:4 anchored",
         "anchored,clamp:false",
+        "anchored,clamp:false,tempered:true",
         "multi-krum",
         "krum",
         "bulyan",

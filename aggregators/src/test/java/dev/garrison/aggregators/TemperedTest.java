@@ -14,9 +14,19 @@ class TemperedTest extends AggregatorContract {
 
   @Override
   protected double[] oracle(double[][] rows, int f) {
+    return oracle(rows, f, false);
+  }
+
+  /** The same, or the form for rows without a fixed clipping. */
+  static double[] oracle(double[][] rows, int f, boolean unclipped) {
     int n = rows.length;
+    double[] filtered = new CafTest().oracle(rows, f);
+    double[] distances =
+        Arrays.stream(rows).mapToDouble(x -> SeenRows.distance(x, filtered)).toArray();
+    double median = Arrays.stream(distances).sorted().toArray()[(n - 1) / 2];
+    double reach = unclipped ? 3 * median : Double.POSITIVE_INFINITY;
     double[] norms = Arrays.stream(rows).mapToDouble(SeenRows::norm).toArray();
-    double limit = Arrays.stream(norms).sorted().toArray()[(n - 1) / 2];
+    double limit = Arrays.stream(norms).sorted().toArray()[unclipped ? n - 1 - f : (n - 1) / 2];
     double[] votes = new double[n];
     for (int i = 0; i < n; i++) {
       double alignment = 1;
@@ -26,12 +36,12 @@ class TemperedTest extends AggregatorContract {
           product += rows[i][c] * rows[j][c];
         }
         double cosine = i == j || product == 0 ? 0 : product / norms[i] / norms[j];
-        alignment += cosine * cosine;
+        alignment += distances[j] <= reach ? cosine * cosine : 0;
       }
-      votes[i] = 1 / Math.sqrt(alignment);
+      votes[i] = distances[i] <= reach ? 1 / Math.sqrt(alignment) : 0;
     }
     double total = Arrays.stream(votes).sum();
-    double[] result = Arrays.stream(new CafTest().oracle(rows, f)).map(x -> 0.3 * x).toArray();
+    double[] result = Arrays.stream(filtered).map(x -> 0.3 * x).toArray();
     for (int i = 0; i < n; i++) {
       double clipping = norms[i] <= limit ? 1 : limit / norms[i];
       for (int c = 0; c < result.length; c++) {

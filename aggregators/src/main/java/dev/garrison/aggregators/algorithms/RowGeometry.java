@@ -142,7 +142,7 @@ public final class RowGeometry {
   }
 
   /** Distances of the rows to Σ w_j x_j for weights whose sum is 1; 0 where rounding ate them. */
-  void distances(double[] weights, double[] out) {
+  public void distances(double[] weights, double[] out) {
     double[] products = new double[g.length];
     double centre = products(weights, products);
     for (int i = 0; i < g.length; i++) {
