@@ -113,8 +113,8 @@ class SameDefenceTest {
           --weights examples | trimmed-mean | 0
           --weights examples --codec bfloat16 | trimmed-mean | 0
           --optimizer momentum | winsorize caf | 1
-          --local-steps 3 | anchored,clamp:false | 0
-          --local-steps 3 --codec rand-k,ratio:0.5 | anchored,clamp:false | 0
+          --local-steps 3 | anchored,clamp:false,tempered:true | 0
+          --local-steps 3 --codec rand-k,ratio:0.5 | anchored,clamp:false,tempered:true | 0
           --privacy rate:0.2,noise:1 --partition dirichlet,alpha:3 | anchored | 0
           --privacy rate:0.2,noise:1 --partition iid --codec sign | majority-vote | 1
           """)

@@ -217,10 +217,8 @@ final class Preset {
   /** Epochs take fewer steps with examples held out, and more if attackers hold only copies. */
   private OptionValues scheduled(Candidate defence, OptionValues run) {
     return scheduleOf(defence)
-        .map(rate ->
-            run.with(
-                Flags.LEARNING_RATE.name(),
-                new FallingRate(rate.peak(), rate.power(), List.of(steps(run))).spec()))
+        .map(
+            rate -> run.with(Flags.LEARNING_RATE.name(), rate.withEnds(List.of(steps(run))).spec()))
         .orElse(run);
   }
 

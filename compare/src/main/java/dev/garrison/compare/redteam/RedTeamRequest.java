@@ -138,7 +138,7 @@ public record RedTeamRequest(
         .forEach(warning -> System.err.println(warning.line()));
     return new RedTeamRequest(
         plugins,
-        shared.with(recommended.chosen()),
+        recommended.addTo(shared),
         attacked,
         attacks,
         firstSeed,

@@ -44,6 +44,7 @@ final class Choices {
   final List<String> notes = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
   private final Supplier<Experiment> experiment;
+  private Supplier<Boolean> hasScarceClass = Suppliers.memoize(() -> ScarceClasses.existIn(this));
   private OptionValues chosen = OptionValues.none();
 
   Choices(
@@ -59,6 +60,7 @@ final class Choices {
   Choices copy() {
     Choices copy = new Choices(registry, config, kind, experiment);
     copy.chosen = chosen;
+    copy.hasScarceClass = hasScarceClass;
     return copy;
   }
 
@@ -95,6 +97,14 @@ final class Choices {
     }
   }
 
+  /** Repeats a given option among the choices, if a stored run has the same. */
+  void restate(RunOption<?> option, OptionValues stored) {
+    List<String> values = stored.all(option.name());
+    if (!values.isEmpty() && values.equals(given.all(option.name()))) {
+      chosen = chosen.with(option.name(), values);
+    }
+  }
+
   /** Replaces a plain number too. */
   void schedule(FallingRate rate) {
     chosen = chosen.with(Flags.LEARNING_RATE.name(), rate.spec());
@@ -111,8 +121,19 @@ final class Choices {
 
   /** Puts a pre-aggregator before the chosen ones. */
   void prependStage(String stage) {
+    List<String> later = chosen.all(Flags.PRE_AGGREGATORS.name());
+    chooseStages(Stream.concat(Stream.of(stage), later.stream()).toList());
+  }
+
+  /** Replaces the chosen pre-aggregators, and lists them before the rule. */
+  void chooseStages(List<String> stages) {
     String name = Flags.PRE_AGGREGATORS.name();
-    chosen = chosen.with(name, Stream.concat(Stream.of(stage), chosen.all(name).stream()).toList());
+    chosen = OptionValues.none().with(name, stages).with(chosen).with(name, stages);
+  }
+
+  /** See {@link ScarceClasses}. */
+  boolean hasScarceClass() {
+    return hasScarceClass.get();
   }
 
   boolean balancesClasses() {

@@ -56,9 +56,7 @@ final class ClassChoice {
       return;
     }
     Optional<PluginSpec> partition = partition(run);
-    boolean even =
-        partition.map(ClassChoice::isEven).orElseGet(() -> experiment.partition() instanceof Iid);
-    if ((even && !run.workersOwnData())
+    if ((dealsEvenly(run) && !run.workersOwnData())
         || Flags.CLASS_WEIGHTS.find(run.given).filter("none"::equals).isPresent()) {
       return;
     }
@@ -91,6 +89,13 @@ final class ClassChoice {
               + WEAKER
               + "; balance them in its partition");
     }
+  }
+
+  /** Returns whether the partition gives all workers the same mix of classes. */
+  static boolean dealsEvenly(Choices run) {
+    return partition(run)
+        .map(ClassChoice::isEven)
+        .orElseGet(() -> run.experiment().partition() instanceof Iid);
   }
 
   /** Only the names of its labels tell the server that a model of tensors is a classifier. */

@@ -8,6 +8,7 @@ import com.google.common.primitives.Doubles;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.schedules.Polynomial;
+import dev.garrison.runner.schedules.Trapezoid;
 import dev.garrison.runner.schedules.WarmRestarts;
 import dev.garrison.runner.stored.Identity;
 import java.math.BigDecimal;
@@ -21,12 +22,20 @@ import java.util.Optional;
  * Momentum delays the updates, so at a constant rate an attacker can make training oscillate as it
  * ends.
  *
+ * @param power of its polynomial; a trapezoid has 1
+ * @param holds whether it is a {@link Trapezoid}
  * @param ends the rising steps at which it reaches zero
  */
-public record FallingRate(double peak, double power, List<Long> ends) {
+public record FallingRate(double peak, double power, boolean holds, List<Long> ends) {
   private static final String ONCE = "polynomial";
   private static final String EXTENDED = "warm-restarts";
+  private static final String HOLDING = "trapezoid";
   private static final String PEAK = "initial-rate";
+
+  /** One that falls from its first step on. */
+  public FallingRate(double peak, double power, List<Long> ends) {
+    this(peak, power, false, ends);
+  }
 
   /** Empty for any other schedule. */
   public static Optional<FallingRate> of(PluginSpec schedule) {
@@ -35,13 +44,16 @@ public record FallingRate(double peak, double power, List<Long> ends) {
     String ends = args.getOrDefault(once ? "decay-step" : "steps", "");
     Double peak = Doubles.tryParse(args.getOrDefault(PEAK, ""));
     Double power = Doubles.tryParse(args.getOrDefault("power", "1"));
-    return (once || schedule.isOneOf(WarmRestarts.class))
+    return (once || schedule.isOneOf(WarmRestarts.class, Trapezoid.class))
             && peak != null
             && power != null
             && ends.matches("\\d{1,18}(-\\d{1,18})*")
         ? Optional.of(
             new FallingRate(
-                peak, power, Splitter.on('-').splitToStream(ends).map(Long::valueOf).toList()))
+                peak,
+                power,
+                schedule.isOneOf(Trapezoid.class),
+                Splitter.on('-').splitToStream(ends).map(Long::valueOf).toList()))
         : Optional.empty();
   }
 
@@ -59,7 +71,7 @@ public record FallingRate(double peak, double power, List<Long> ends) {
   public boolean continues(FallingRate earlier, long steps) {
     return steps <= earlier.end()
         && ends.size() > earlier.ends.size()
-        && earlier.equals(new FallingRate(peak, power, ends.subList(0, earlier.ends.size())));
+        && earlier.equals(withEnds(ends.subList(0, earlier.ends.size())));
   }
 
   /** A warning if a run goes on after the rate has reached zero; a last step of 0 means no end. */
@@ -79,24 +91,30 @@ public record FallingRate(double peak, double power, List<Long> ends) {
   public FallingRate extendedTo(long step) {
     return step <= end()
         ? this
-        : new FallingRate(
-            peak, power, ImmutableList.<Long>builder().addAll(ends).add(step).build());
+        : withEnds(ImmutableList.<Long>builder().addAll(ends).add(step).build());
   }
 
   /** The same shape from another peak. */
   public FallingRate withPeak(double other) {
-    return new FallingRate(other, power, ends);
+    return new FallingRate(other, power, holds, ends);
+  }
+
+  /** The same shape with other ends. */
+  public FallingRate withEnds(List<Long> others) {
+    return new FallingRate(peak, power, holds, others);
   }
 
   /** As {@code --learning-rate} takes it. */
   public PluginSpec spec() {
     PluginSpec spec =
-        ends.size() == 1
+        ends.size() == 1 && !holds
             ? PluginSpec.of(ONCE)
                 .set(PEAK, text(peak))
                 .set("end-rate", "0")
                 .set("decay-step", Long.toString(end()))
-            : PluginSpec.of(EXTENDED).set(PEAK, text(peak)).set("steps", Joiner.on('-').join(ends));
+            : PluginSpec.of(holds ? HOLDING : EXTENDED)
+                .set(PEAK, text(peak))
+                .set("steps", Joiner.on('-').join(ends));
     return power == 1 ? spec : spec.set("power", text(power));
   }
 

@@ -11,6 +11,7 @@ import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.options.PrivacyRequest;
+import dev.garrison.runner.schedules.Trapezoid;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -91,8 +92,13 @@ final class RateChoice {
           Flags.WORKER_CLIP,
           FallingRate.text(rounded(clip(size) / Doubles.constrainToRange(peak, 1e-9, 1))));
     }
-    if (appliesDeltasInFull(peak)) {
+    if (appliesDeltasInFull(peak) && steps == 0) {
       run.choose(Flags.LEARNING_RATE, 1);
+    } else if (appliesDeltasInFull(peak)) {
+      // A run that was given no length is usually stopped long before its rate falls
+      double ofMeanOne = Flags.hasLength(run.given) ? Trapezoid.ofMeanOne(steps) : 1;
+      double held = Math.min(maxRate, Math.round(100 * ofMeanOne) / 100.0);
+      run.schedule(new FallingRate(held, 1, true, List.of(steps)));
     } else if (steps > 0) {
       run.schedule(new FallingRate(peak, power(serverClips), List.of(steps)));
     } else {
@@ -117,7 +123,8 @@ final class RateChoice {
 
   private double power(boolean serverClips) {
     if (run.sendsDeltas() || run.givenPeak().isPresent()) {
-      // A delta's rate cannot start above 1, so it stays high for longer. So does a user's rate,
+      // A delayed delta's rate cannot start above 1, so it stays high for longer. So does a user's
+      // rate,
       // which is usually one that works as a constant.
       return 0.5;
     }
@@ -127,8 +134,10 @@ final class RateChoice {
   }
 
   /**
-   * Returns whether the server adds each aggregated delta as it is. Without momentum or staleness,
-   * nothing delays the updates, so a falling rate would only discard a part of them.
+   * Returns whether the server's rates have the mean 1, as in FedAvg. They must still fall, or
+   * liars who wait could spend all their room in the last rounds. But a rate that fell from 1 would
+   * discard much of a short run's progress, and one that fell from 2 could overshoot a worker whose
+   * own optimizer has momentum.
    */
   private boolean appliesDeltasInFull(double peak) {
     return run.sendsDeltas()

@@ -168,9 +168,11 @@ final class RateTrial {
     rungs.choose(copy, rung, steps);
     Optional<FallingRate> falling =
         Flags.LEARNING_RATE.find(copy.chosen()).flatMap(FallingRate::of);
-    falling.ifPresent(rate ->
-        copy.schedule(new FallingRate(rate.peak(), rate.power() * FLATTENING, rate.ends())));
-    OptionValues options = run.given.with(copy.chosen());
+    falling
+        .filter(rate -> !rate.holds())
+        .ifPresent(rate ->
+            copy.schedule(new FallingRate(rate.peak(), rate.power() * FLATTENING, rate.ends())));
+    OptionValues options = ChainChoice.combine(run.given, copy.chosen());
     if (localSteps > 0) {
       options = options.with(Flags.LOCAL_STEPS.name(), localSteps);
     }

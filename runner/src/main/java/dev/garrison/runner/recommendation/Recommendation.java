@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * The recommended defence for one run, or only the rate if the run names its rule, as ordinary
  * options. The run stores those, so a later recommendation never changes it. Immutable.
  *
- * @param chosen the options to add; only a plain learning rate replaces a given one
+ * @param chosen the options to add; see {@link #addTo}
  * @param notes what the choices imply, a line each
  * @param warnings where the run is not known to be safe, each with its remedy
  */
@@ -83,7 +83,7 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     Choices run =
         new Choices(registry, config, RunKind.FULL_FORM, () -> readQuietly(registry, config));
     if (config.isServed() && !resume(run)) {
-      ChainChoice.make(run);
+      ChainChoice.check(run);
     }
   }
 
@@ -156,6 +156,10 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     }
     OptionValues earlier = RetiredStage.replacedIn(saved.get().options(), saved.get());
     run.choose(new DefenceSpec(new RetiredForms(run.registry).removedFrom(earlier)));
+    if (earlier.all(Flags.AGGREGATOR.name()).equals(List.of(ChainChoice.ANCHORED))) {
+      // A run that named this rule has kept any winsorize before it
+      run.restate(Flags.PRE_AGGREGATORS, earlier);
+    }
     run.notes.add("these options are those of the stored run");
     if (run.isOpen(Flags.LEARNING_RATE) || run.givenPeak().isPresent()) {
       Flags.LEARNING_RATE
@@ -182,9 +186,14 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     }
   }
 
+  /** Returns a run's options with the chosen ones, and without those that these replace. */
+  public OptionValues addTo(OptionValues options) {
+    return ChainChoice.combine(options, chosen);
+  }
+
   /** The run with the chosen options. */
   public RunConfig applyTo(RunConfig config) {
-    RunConfig complete = RunConfig.of(config.options().with(chosen));
+    RunConfig complete = RunConfig.of(addTo(config.options()));
     complete = config.outputs().isNew() ? complete : complete.writing(config.outputs());
     return config.epochs().total() ? complete.withEpochsInAll() : complete;
   }

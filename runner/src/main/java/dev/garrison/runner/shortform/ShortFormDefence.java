@@ -62,10 +62,10 @@ final class ShortFormDefence {
 
   /** Returns the task with the recommended options, which may replace its learning rate. */
   static OptionValues add(Recommendation recommended, OptionValues task) {
-    OptionValues chosen = recommended.chosen();
-    return chosen.has(Flags.LEARNING_RATE.name())
-        ? task.without(Set.of(Flags.LEARNING_RATE.alias().orElseThrow())).with(chosen)
-        : task.with(chosen);
+    return recommended.addTo(
+        recommended.chosen().has(Flags.LEARNING_RATE.name())
+            ? task.without(Set.of(Flags.LEARNING_RATE.alias().orElseThrow()))
+            : task);
   }
 
   private static RunKind kind(OptionValues given) {

@@ -50,9 +50,11 @@ class ChainChoiceTest {
           --nb-workers 3 --f 1 --worker-clip 1 | caf | true
           --nb-workers 3 --f 1 --optimizer adam,adam-beta1:0 | caf | false
           --nb-workers 3 --f 1 --weights examples | trimmed-mean | true
-          --nb-workers 3 --f 1 --local-steps 2 --local-learning-rate 0.1 | anchored,clamp:false | false
+          --nb-workers 3 --f 1 --local-steps 2 --local-learning-rate 0.1 | anchored,clamp:false,tempered:true | false
           --nb-workers 5 --f 1 --local-steps 2 --local-learning-rate 0.1 --codec top-k,ratio:0.5 | anchored,clamp:false | false
-          --nb-workers 5 --f 1 --local-steps 2 --local-learning-rate 0.1 --pre-aggregators winsorize | caf | false
+          --nb-workers 5 --f 1 --local-steps 2 --local-learning-rate 0.1 --pre-aggregators winsorize | anchored | false
+          --nb-workers 5 --f 1 --local-steps 2 --local-learning-rate 0.1 --pre-aggregators nnm winsorize | caf | false
+          --nb-workers 5 --f 1 --privacy rate:0.2,noise:1 --pre-aggregators winsorize | anchored | true
           --nb-workers 5 --f 1 --privacy rate:0.2,noise:1 | anchored | true
           --nb-workers 3 --f 1 --privacy rate:0.2,noise:1 | anchored | true
           --nb-workers 9 --f 1 --privacy rate:0.2,noise:1 --participation 5 | anchored | true
@@ -78,6 +80,29 @@ class ChainChoiceTest {
         replaced.matches(
             "(?s)chosen: --pre-aggregators clipping,threshold:\\S+ winsorize --aggregator caf .*"),
         replaced);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --partition classes,per-worker:3 | clipping,threshold:\\S+ --aggregator tempered | true
+          --partition classes,per-worker:3 --participation 12 | chosen: --aggregator caf | true
+          --partition classes,per-worker:3 --look-ahead never | clipping,threshold:\\S+ --aggregator caf | true
+          --partition classes,per-worker:5 | winsorize --aggregator caf | false
+          --partition dirichlet,alpha:1 | winsorize --aggregator caf | false
+          --partition iid | winsorize --aggregator caf | false
+          --partition classes,per-worker:3 --privacy rate:0.2,noise:1 | --aggregator anchored | true
+          --local-steps 2 --local-learning-rate 0.1 | tempered:true | true
+          --local-steps 2 --local-learning-rate 0.1 --pre-aggregators winsorize | --aggregator anchored | false
+          """)
+  void aScarceClassIsNotClampedAndTheNextLineSaysIfBackdoorsPass(
+      String options, String chain, boolean pass) {
+    String lines = recommended("--experiment-args classes:10 --nb-workers 14 --f 3 " + options);
+    assertTrue(lines.matches("(?s).*" + chain + " .*"), lines);
+    assertEquals(pass, lines.matches("chosen: .*\nnote: .*lets plain backdoors pass(?s).*"), lines);
+    assertEquals(pass, lines.contains("backdoors"), lines);
   }
 
   @Test

@@ -37,9 +37,11 @@ class AnchoredRunsTest {
         DELTAS + "--codec rand-k,ratio:0.5",
         DELTAS + "--codec top-k,ratio:0.5",
         DELTAS + "--codec bfloat16 --nb-real-byz-workers 2 --attack nan",
-        "--privacy rate:0.2,noise:1 --lr fixed,initial-rate:0.5"
+        "--privacy rate:0.2,noise:1"
       })
-  void aResumedRunHasTheSameBits(String options) throws IOException {
+  void aResumedRunHasTheSameBits(String run) throws IOException {
+    // The chosen rate would fall to zero at the end of each part
+    String options = run + " --lr fixed,initial-rate:0.5";
     Outcome outcome = train("whole", options + " --until-step 9");
     assertTrue(outcome.out().contains("chosen: --aggregator anchored"), outcome.out());
     train("parts", options + " --until-step 4");

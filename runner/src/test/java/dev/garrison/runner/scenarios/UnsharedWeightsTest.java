@@ -61,8 +61,10 @@ class UnsharedWeightsTest {
   @Test
   void theDefaultLearnsThemAndSaysThePrice() {
     Outcome outcome = train(DELTAS + "--max-step 12", "-");
-    assertTrue(outcome.out().contains("chosen: --aggregator anchored,clamp:false "), outcome.out());
-    assertTrue(outcome.out().contains("--learning-rate 1\n"), outcome.out());
+    assertTrue(
+        outcome.out().contains("chosen: --aggregator anchored,clamp:false,tempered:true "),
+        outcome.out());
+    assertTrue(outcome.out().contains("--learning-rate trapezoid,"), outcome.out());
     assertEquals(1, outcome.result("top1-X-acc"));
     assertTrue(outcome.result("loss") < 0.1, outcome.out());
     assertTrue(outcome.out().contains("lets plain backdoors pass"), outcome.out());
@@ -87,9 +89,13 @@ class UnsharedWeightsTest {
   void likeWorkersGetTheSameRuleWhetherOrNotOneIsSilent(String liar) {
     Outcome automatic = trainOnBlobs(liar);
     assertTrue(
-        automatic.out().contains("chosen: --aggregator anchored,clamp:false "), automatic.out());
+        automatic.out().contains("chosen: --aggregator anchored,clamp:false,tempered:true "),
+        automatic.out());
     assertEquals(
-        trainOnBlobs("--aggregator anchored,clamp:false --lr 1 " + liar).result("loss"),
+        trainOnBlobs(
+                "--aggregator anchored,clamp:false,tempered:true --lr trapezoid,initial-rate:1.06,steps:3 "
+                    + liar)
+            .result("loss"),
         automatic.result("loss"));
   }
 

@@ -240,7 +240,7 @@ public final class Manifests implements AutoCloseable {
             Stream.concat(
                 one.lines().stream(), one.warnings().stream().map(line -> "warn: " + line)))
         .forEach(this::printOnce);
-    return found.map(one -> options.with(one.chosen())).orElse(options);
+    return found.map(one -> one.addTo(options)).orElse(options);
   }
 
   private void printOnce(String line) {
