@@ -20,14 +20,14 @@ import java.util.List;
  *
  * <p>Shapes: n rows of length d in, one out. Formula: the chain A is {@link Winsorize} and {@link
  * Caf}, or without {@code clamp} only the latter. With {@code tempered}, {@link Tempered} replaces
- * caf, and gives no vote to a row that is over three times as far from caf's result as the median
- * row. It clips at the (f + 1)-th greatest norm. Each worker has a balance b_i, which starts at
- * zero and sums its rows less the results. (1) Take m = A(x_i), and the lower median σ of the
- * distances ‖x_i − m‖. (2) Add x_i − m to b_i for each row within 3σ of m. (3) The correction c is
- * A(b_i) / 10 over this step's workers, shortened to at most 0.3σ, and multiplied by their share of
- * all workers heard so far. (4) Subtract c from the balances of step 2, and output m + c. So a row
- * that is absent, not finite or beyond 3σ leaves its sender's balance as it was. With f = 0, the
- * output is the mean.
+ * caf in step 3, and if n ≤ 3f also in step 1. There it gives no vote to a row that is over three
+ * times as far from caf's result as the median row. It clips at the (f + 1)-th greatest norm. Each
+ * worker has a balance b_i, which starts at zero and sums its rows less the results. (1) Take m =
+ * A(x_i), and the lower median σ of the distances ‖x_i − m‖. (2) Add x_i − m to b_i for each row
+ * within 3σ of m. (3) The correction c is A(b_i) / 10 over this step's workers, shortened to at
+ * most 0.3σ, and multiplied by their share of all workers heard so far. (4) Subtract c from the
+ * balances of step 2, and output m + c. So a row that is absent, not finite or beyond 3σ leaves its
+ * sender's balance as it was. With f = 0, the output is the mean.
  *
  * <p>Requirement: n ≥ 2f + 1. Ties do not matter. Rows with a non-finite entry are excluded and
  * each spends one of the f, in both uses of A. If σ² overflows a float, the output is m. A row's
@@ -97,12 +97,14 @@ public final class Anchored implements RowRule, ForwardingStateful {
       @Arg(
               name = "tempered",
               value = "false",
-              help = "whether tempered replaces caf, which keeps what few workers know")
+              help =
+                  "whether tempered judges the sums in place of caf, and for n <= 3f also the proposals")
           boolean tempered) {
     this.cohort = cohort;
     this.clamp = clamp;
     this.rows = new FiniteRows(Anchored.class, cohort);
-    this.ofRows = chain(cohort, clamp, tempered);
+    // Among many honest workers, caf leaves less room in a single step
+    this.ofRows = chain(cohort, clamp, tempered && cohort.n() <= 3L * cohort.f());
     this.ofBalances = chain(cohort, clamp, tempered);
   }
 

@@ -8,18 +8,20 @@ import java.util.stream.IntStream;
 /** The formula of {@link Anchored} for finite rows, in double, slowly and obviously. */
 final class AnchoredOracle {
   private final boolean clamp;
-  private final boolean tempered;
+  private final boolean tempersRows;
+  private final boolean tempersSums;
   private final Map<Integer, double[]> balances = new HashMap<>();
 
-  AnchoredOracle(boolean clamp, boolean tempered) {
+  AnchoredOracle(boolean clamp, boolean tempersRows, boolean tempersSums) {
     this.clamp = clamp;
-    this.tempered = tempered;
+    this.tempersRows = tempersRows;
+    this.tempersSums = tempersSums;
   }
 
   double[] step(int[] workers, double[][] rows, int f) {
     int n = rows.length;
     int d = rows[0].length;
-    double[] m = chain(rows, f);
+    double[] m = chain(rows, f, tempersRows);
     if (f == 0) {
       return m;
     }
@@ -33,7 +35,7 @@ final class AnchoredOracle {
         present[i][c] += rows[i][c] - m[c];
       }
     }
-    double[] tenth = Arrays.stream(chain(present, f)).map(x -> x / 10).toArray();
+    double[] tenth = Arrays.stream(chain(present, f, tempersSums)).map(x -> x / 10).toArray();
     double length = SeenRows.norm(tenth);
     double shortening = length <= 0.3 * sigma ? 1 : 0.3 * sigma / length;
     double[] result = m.clone();
@@ -47,7 +49,7 @@ final class AnchoredOracle {
     return result;
   }
 
-  private double[] chain(double[][] rows, int f) {
+  private double[] chain(double[][] rows, int f, boolean tempered) {
     double[][] clamped = clamp ? new WinsorizeTest().oracle(rows, f, 0) : rows;
     return tempered && f > 0
         ? TemperedTest.oracle(clamped, f, true)

@@ -27,7 +27,8 @@ class AnchoredTest extends AggregatorContract {
 
   @Override
   protected double[] oracle(double[][] rows, int f) {
-    return new AnchoredOracle(true, false).step(IntStream.range(0, rows.length).toArray(), rows, f);
+    return new AnchoredOracle(true, false, false)
+        .step(IntStream.range(0, rows.length).toArray(), rows, f);
   }
 
   /** Sums over the rows run in their order. */
@@ -77,10 +78,10 @@ class AnchoredTest extends AggregatorContract {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, false", "false, false", "false, true"})
-  void followsItsOracleWhileWorkersComeAndGo(boolean clamp, boolean tempered) {
-    Anchored rule = new Anchored(COHORT, clamp, tempered);
-    AnchoredOracle oracle = new AnchoredOracle(clamp, tempered);
+  @CsvSource({"true, false, 2", "false, false, 2", "false, true, 2", "false, true, 3"})
+  void followsItsOracleWhileWorkersComeAndGo(boolean clamp, boolean tempered, int f) {
+    Anchored rule = new Anchored(new Cohort(9, f), clamp, tempered);
+    AnchoredOracle oracle = new AnchoredOracle(clamp, tempered && f == 3, tempered);
     Random random = new Random(3);
     for (int step = 0; step < 25; step++) {
       int[] workers = random.ints(0, 12).distinct().limit(9 - step % 3).sorted().toArray();
@@ -88,7 +89,7 @@ class AnchoredTest extends AggregatorContract {
       // A steady lie, and at some steps one that is too far to be booked
       Arrays.fill(rows[0], step % 4 == 0 ? 50 : 1);
       assertClose(
-          oracle.step(workers, Rows.wide(rows), COHORT.f()),
+          oracle.step(workers, Rows.wide(rows), f),
           rule.aggregate(new Proposals(step, workers, rows)),
           // The balances carry the rounding of all earlier steps
           10 * tolerance(9),
@@ -140,19 +141,23 @@ class AnchoredTest extends AggregatorContract {
           rows[6] = lie;
           // The honest values deviate by 0.01, and a vote would move the result by about 1
           assertArrayEquals(
-              Rows.filled(D, 10), new Anchored(COHORT, false, true).aggregate(rows), 0.05f, name);
+              Rows.filled(D, 10),
+              new Anchored(new Cohort(9, 3), false, true).aggregate(rows),
+              0.05f,
+              name);
         });
   }
 
   @Test
-  void temperedKeepsAPartOfWhatOnlyFWorkersKnow() {
+  void amongFewHonestWorkersTemperedKeepsAPartOfWhatOnlyTwoKnow() {
+    Cohort cohort = new Cohort(9, 3);
     float[][] rows = noise(new Random(6));
     for (int i = 0; i < rows.length; i++) {
-      rows[i][0] = i < COHORT.f() ? 20 : 0;
+      rows[i][0] = i < 2 ? 20 : 0;
     }
     // The two rows are clipped to about half their length, and have about a sixth of the votes
-    assertEquals(0, new Anchored(COHORT, false).aggregate(rows)[0], 0.1);
-    assertEquals(1.1, new Anchored(COHORT, false, true).aggregate(rows)[0], 0.3);
+    assertEquals(0, new Anchored(cohort, false).aggregate(rows)[0], 0.1);
+    assertEquals(1.1, new Anchored(cohort, false, true).aggregate(rows)[0], 0.3);
   }
 
   @Test

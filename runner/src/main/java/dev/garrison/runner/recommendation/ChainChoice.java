@@ -150,7 +150,7 @@ final class ChainChoice {
         noteBackdoorsOfDeltas(run);
       }
       boolean tempers = mayAnchor(run) && run.isOpen(Flags.PRE_AGGREGATORS) && !run.isPrivate();
-      // Caf alone would drop the few holders of a class, and follow a third of liars or more
+      // On the sums, caf would follow liars who have saved room, and drop a class's few holders
       return tempers ? DefenceSpec.parse(ANCHORED + ",clamp:false,tempered:true") : unclamped(run);
     }
     boolean anchors = mayAnchor(run) && (asksForClamp || run.isOpen(Flags.PRE_AGGREGATORS));
