@@ -21,6 +21,7 @@ from garrison._device import passes
 from garrison._device.buffers import Buffers
 from garrison._device.choice import has_few_passes, keeps_rows
 from garrison._device.memory import Memory
+from garrison._simulations.shared_rows import SharedRows
 from garrison._simulations.step_gradients import StepGradients
 
 pytestmark = pytest.mark.usefixtures("simulations")
@@ -66,6 +67,13 @@ def crossed(monkeypatch):
 
     monkeypatch.setattr(Connection, "_write_rows", lambda jvm, rows: write(jvm, map(counted, rows)))
     monkeypatch.setattr(Connection, "read_row", lambda jvm, row: read(jvm, counted(row)))
+    matrix = SharedRows.matrix
+
+    def shared(file, count, length):
+        lengths.append(count * length)
+        return matrix(file, count, length)
+
+    monkeypatch.setattr(SharedRows, "matrix", shared)
     return lengths
 
 
