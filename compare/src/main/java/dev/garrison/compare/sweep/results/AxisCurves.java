@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.jfree.chart.axis.SymbolAxis;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.data.Range;
+import org.jfree.data.general.DatasetUtils;
 import org.jfree.data.xy.YIntervalSeries;
 import org.jfree.data.xy.YIntervalSeriesCollection;
 
@@ -52,6 +53,7 @@ final class AxisCurves {
           .forEach(
               (setting, group) -> all.add(new Curves(along, setting, curves(group, lines, along))));
     }
+    all.removeIf(curves -> DatasetUtils.isEmptyOrNull(curves.lines()));
     List<YIntervalSeriesCollection> data = Lists.transform(all, Curves::lines);
     ImmutableList.Builder<Panel> panels = ImmutableList.builder();
     Score score = answer.score();

@@ -330,6 +330,10 @@ public final class Query {
     if (axes.contains(columns())) {
       throw COLUMNS.refusal(columns(), "is among --against; name the axis of the lines");
     }
+    if (answer.lines().stream().noneMatch(line -> Double.isFinite(line.mean()))) {
+      throw METRIC.refusal(
+          "none of these runs has a finite value; take other runs, or another score");
+    }
     return AxisCurves.of(answer.titled(title()), columns(), axes);
   }
 
