@@ -94,6 +94,20 @@ def test_the_shares_count_the_rows_of_liars_and_of_honest_workers(capsys):
 
 
 @long
+def test_liars_count_only_while_they_attack():
+    def at_last_step(rows, workers, server):
+        dropped = np.equal(workers, 1) & (server.step == 3)
+        exclude(dropped)
+        return rows[~dropped].mean(axis=0)
+
+    attacks = ["reverse,first:4", "late-ascent", "backdoor,target:0,first:4", "reverse"]
+    options = {"f": 1, "byzantine_ids": [1], "lr": 0.1, "seeds": 1, "max_step": 4, "test": TEST}
+    options |= {"defences": {"ours": at_last_step}, "attacks": attacks, "trigger": mark}
+    rates = shares(compare(net(), SETS, cross_entropy, **options))
+    assert [rates["ours", attack, "rejected-liars"] for attack in attacks] == [1, 1, 1, 0.25]
+
+
+@long
 def test_under_sampling_the_shares_are_those_of_the_runs_own_record():
     usual = {"test": TEST, "f": 1, "lr": 0.1, "max_step": 12, "participation": 3}
     usual |= {"byzantine_ids": [2], "attacker_data": "own"}

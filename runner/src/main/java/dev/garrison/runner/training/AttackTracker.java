@@ -7,6 +7,7 @@ import com.google.common.collect.TreeRangeSet;
 import com.google.common.math.Stats;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.attacks.AttackWindow;
+import dev.garrison.attacks.LateAscent;
 import dev.garrison.cluster.attack.LocalAttacks;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.ExampleAccess;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /** Follows a run's targeted attack: the steps at which it acts, and its success. Any thread. */
@@ -46,6 +48,7 @@ final class AttackTracker {
 
   private final Optional<AttackTarget> acting;
   private final AttackWindow window;
+  private final LongPredicate attackSteps;
   private final Optional<AttackTarget> measured;
   private final Set<Integer> attackers;
 
@@ -71,6 +74,7 @@ final class AttackTracker {
             .filter(_ -> acting.isPresent())
             .map(spec -> AttackWindow.of(parts.registry(), spec))
             .orElse(AttackWindow.ALWAYS);
+    attackSteps = config.attack().map(spec -> stepsOf(parts, spec, first)).orElse(_ -> true);
     attackers = first.isPresent() ? config.population().byzantine() : config.population().local();
     measured = config.measuredAttack().map(spec -> asked(parts, spec)).or(() -> acting);
     participation =
@@ -89,6 +93,17 @@ final class AttackTracker {
         : Optional.empty();
   }
 
+  /** It builds no further attack, unless that has a window of its own. */
+  private static LongPredicate stepsOf(
+      TrainerParts parts, PluginSpec spec, Optional<AttackTarget> targeted) {
+    AttackWindow shared = AttackWindow.of(parts.registry(), spec);
+    if (targeted.isEmpty() && !parts.registry().isOneOf(spec, LateAscent.class)) {
+      return shared::isOpenAt;
+    }
+    Object attack = targeted.isPresent() ? targeted.get() : parts.attack(Flags.ATTACK.name(), spec);
+    return step -> shared.lets(attack, step);
+  }
+
   private static AttackTarget asked(TrainerParts parts, PluginSpec spec) {
     if (parts.experiment().test().access() == ExampleAccess.ABSENT) {
       throw Flags.MEASURE_ATTACK.refusal("needs examples on the server; give --test-data");
@@ -105,9 +120,9 @@ final class AttackTracker {
     return measured;
   }
 
-  /** Returns false at a step, counted from 0, at which a targeted attack pauses. */
+  /** Returns false at a step, counted from 0, at which {@code --attack} waits or pauses. */
   boolean actsAt(long step) {
-    return acting.map(attack -> attack.actsAt(step)).orElse(true);
+    return attackSteps.test(step);
   }
 
   /** Receives every step, including those before a resume. */
