@@ -61,6 +61,16 @@ def test_little_follows_its_formula_in_the_rows_own_form():
     assert Attack("little", 9, 0)(x).shape == (0, 20, 15)
 
 
+def test_an_attack_acts_only_within_its_window():
+    x = rows()
+    colluders, local = Attack("zero,first:2,last:2", 11, 2), Attack("silent,first:2,last:2", 11, 2)
+    for acts in [False, True, False]:
+        # Sums in another order
+        np.testing.assert_allclose(colluders(x), [x.mean(0) * (not acts)] * 2, atol=1e-6)
+        sent = local.tamper(x[0], 1)
+        assert sent is None if acts else np.array_equal(sent, x[0])
+
+
 def test_a_search_leaves_the_rules_memory_alone():
     rule = Rule("centered-clipping", 11, 2)
     rule(rows())
