@@ -15,6 +15,7 @@ import java.util.Optional;
 /** Chooses the pre-aggregators and the rule that suit the way in which proposals arrive. */
 final class ChainChoice {
   static final String ANCHORED = "anchored";
+  private static final String TEMPERED_SUMS = ANCHORED + ",clamp:false,tempered:true";
   private static final String SCARCE_CLASS =
       "at most 2f workers hold one of the classes, which clamping would erase, so the rule does not clamp, and lets plain backdoors pass; a lower --f or more workers with that class avoid this";
 
@@ -49,19 +50,20 @@ final class ChainChoice {
    */
   static void clipAtServer(Choices run, String clipping) {
 
+    List<String> rule = run.chosen().all(Flags.AGGREGATOR.name());
     boolean isUsualChain =
-        run.chosen()
-            .all(Flags.AGGREGATOR.name())
-            .equals(DefenceSpec.RECOMMENDED_CHAIN.options().all(Flags.AGGREGATOR.name()));
+        rule.equals(DefenceSpec.RECOMMENDED_CHAIN.options().all(Flags.AGGREGATOR.name()));
+    boolean keepsScarceClass = rule.equals(List.of(TEMPERED_SUMS));
     // Without the look-ahead, resonance can harm tempered more than the usual chain
     boolean looksAhead = Flags.LOOK_AHEAD.unusual(run.given.with(run.chosen())).isPresent();
-    if (!isUsualChain || !looksAhead || !(hasFewHonest(run) || run.hasScarceClass())) {
+    boolean tempers = keepsScarceClass || (isUsualChain && hasFewHonest(run));
+    if (!tempers || !looksAhead) {
       run.prependStage(clipping);
       return;
     }
     run.choose(Flags.AGGREGATOR, "tempered");
     run.chooseStages(List.of(clipping));
-    if (!run.hasScarceClass()) {
+    if (!keepsScarceClass) {
       run.notes.addFirst(
           "a third of the workers or more may lie, so the rule is tempered, which keeps more accuracy but lets plain backdoors pass; to slow those, give the chosen options with \"winsorize --aggregator caf\" in place of \"--aggregator tempered\"");
     }
@@ -132,10 +134,13 @@ final class ChainChoice {
     return run.isPrivate() || run.sendsDeltas() ? ofNoisyRows(run) : ofGradients(run);
   }
 
+  /**
+   * Without a fixed clipping, tempered may judge only the sums. Caf alone loses a scarce class too.
+   */
   private static DefenceSpec ofGradients(Choices run) {
-    if (run.isOpen(Flags.PRE_AGGREGATORS) && run.hasScarceClass()) {
+    if (run.isOpen(Flags.PRE_AGGREGATORS) && seesWholeSteps(run) && ScarceClasses.existIn(run)) {
       run.notes.addFirst(SCARCE_CLASS);
-      return DefenceSpec.parse("caf");
+      return DefenceSpec.parse(TEMPERED_SUMS);
     }
     return DefenceSpec.RECOMMENDED_CHAIN;
   }
@@ -151,7 +156,7 @@ final class ChainChoice {
       }
       boolean tempers = mayAnchor(run) && run.isOpen(Flags.PRE_AGGREGATORS) && !run.isPrivate();
       // On the sums, caf would follow liars who have saved room, and drop a class's few holders
-      return tempers ? DefenceSpec.parse(ANCHORED + ",clamp:false,tempered:true") : unclamped(run);
+      return tempers ? DefenceSpec.parse(TEMPERED_SUMS) : unclamped(run);
     }
     boolean anchors = mayAnchor(run) && (asksForClamp || run.isOpen(Flags.PRE_AGGREGATORS));
     if (anchors && asksForClamp) {
@@ -187,11 +192,13 @@ final class ChainChoice {
 
   /**
    * Returns whether the rule may also judge each worker's sum, as rows that are mostly noise need.
-   * One server must then see the rows of a step together.
    */
   private static boolean mayAnchor(Choices run) {
-    return (run.isPrivate() || run.sendsDeltas())
-        && run.config.hasOneServer()
-        && run.config.arrivals().isEmpty();
+    return (run.isPrivate() || run.sendsDeltas()) && seesWholeSteps(run);
+  }
+
+  /** Returns whether one server sees the rows of a step together, which anchored needs. */
+  private static boolean seesWholeSteps(Choices run) {
+    return run.config.hasOneServer() && run.config.arrivals().isEmpty();
   }
 }

@@ -44,7 +44,7 @@ final class Choices {
   final List<String> notes = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
   private final Supplier<Experiment> experiment;
-  private Supplier<Boolean> hasScarceClass = Suppliers.memoize(() -> ScarceClasses.existIn(this));
+
   private OptionValues chosen = OptionValues.none();
 
   Choices(
@@ -60,7 +60,7 @@ final class Choices {
   Choices copy() {
     Choices copy = new Choices(registry, config, kind, experiment);
     copy.chosen = chosen;
-    copy.hasScarceClass = hasScarceClass;
+
     return copy;
   }
 
@@ -129,11 +129,6 @@ final class Choices {
   void chooseStages(List<String> stages) {
     String name = Flags.PRE_AGGREGATORS.name();
     chosen = OptionValues.none().with(name, stages).with(chosen).with(name, stages);
-  }
-
-  /** See {@link ScarceClasses}. */
-  boolean hasScarceClass() {
-    return hasScarceClass.get();
   }
 
   boolean balancesClasses() {

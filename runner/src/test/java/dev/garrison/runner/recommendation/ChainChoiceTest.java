@@ -88,8 +88,8 @@ class ChainChoiceTest {
       textBlock =
           """
           --partition classes,per-worker:3 | clipping,threshold:\\S+ --aggregator tempered | true
-          --partition classes,per-worker:3 --participation 12 | chosen: --aggregator caf | true
-          --partition classes,per-worker:3 --look-ahead never | clipping,threshold:\\S+ --aggregator caf | true
+          --partition classes,per-worker:3 --participation 12 | chosen: --aggregator anchored,clamp:false,tempered:true | true
+          --partition classes,per-worker:3 --look-ahead never | clipping,threshold:\\S+ --aggregator anchored,clamp:false,tempered:true | true
           --partition classes,per-worker:5 | winsorize --aggregator caf | false
           --partition dirichlet,alpha:1 | winsorize --aggregator caf | false
           --partition iid | winsorize --aggregator caf | false
