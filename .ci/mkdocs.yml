@@ -32,6 +32,7 @@ nav:
           - docs/defences.md
           - docs/sweeps.md
           - docs/simulation.md
+          - docs/clients.md
           - docs/grids.md
           - docs/plugins.md
           - docs/graphs.md

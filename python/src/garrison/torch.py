@@ -41,6 +41,7 @@ __all__ = [
     "freeze_lora_a",
     "get_tensors",
     "logit_offset",
+    "run_client",
     "save",
     "set_tensors",
     "soft_balancing",
@@ -140,6 +141,37 @@ def freeze_lora_a(model: torch.nn.Module, seed: int = 0) -> None:
             # Uniform within ±1/sqrt(inputs), as PEFT draws it
             values = np.frombuffer(drawn, "<i2") / (2**15 * math.sqrt(a[0].numel()))
             a.copy_(torch.from_numpy(values).float().reshape(a.shape))
+
+
+def run_client(
+    site: Site,
+    model: torch.nn.Module,
+    data: Any,
+    client: Callable[..., Any],
+    *,
+    worker: int | None = None,
+) -> dict[Any, Any]:
+    """Takes part in a run with the `client` of a simulation.
+
+    The client's `state` and the model's local layers are stored in the site's home after each
+    round. A restarted site goes on with them, and a repeated round starts from them as they were.
+
+    Args:
+        site: A site that was given this model.
+        model: The module, which ends with the final weights.
+        data: What the client gets as its data.
+        client: Called as in `garrison.simulate`.
+        worker: What the client gets as `worker`; by default, `garrison.site_number()`.
+
+    Returns:
+        The client's last state.
+
+    Raises:
+        GarrisonError: If the state cannot be stored, and wherever iterating over the site would.
+    """
+    from garrison._sites import client_loop
+
+    return client_loop.run_client(site, model, data, client, worker)
 
 
 def train_privately(

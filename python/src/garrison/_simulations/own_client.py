@@ -2,11 +2,13 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from functools import cached_property
 from typing import Any
 
 from garrison._bridge.part import parameters
+from garrison._client_state import asked_for
 from garrison._errors import GarrisonError
+from garrison._simulations.client_copy import ClientCopy
+from garrison._simulations.client_memory import ClientMemory
 from garrison._simulations.task import Function
 from garrison._sites.model.layout import Tensors
 from garrison._sites.scores import number
@@ -22,6 +24,8 @@ _DOES_IT = {
 }
 # The JVM treats rows as model deltas if it has these. Only the client acts on their values.
 _LOCAL = "local_steps", "local_learning_rate"
+# With these options, a worker does another one's round
+_REPEATING = "audit", "assignment"
 
 
 @dataclass(frozen=True)
@@ -45,7 +49,11 @@ class OwnClient:
         for reason, names in _DOES_IT.items():
             for name in filter(options.get, names.split()):
                 raise GarrisonError(f"{name}: not with client=, since your function {reason}")
-        self._function = function
+        self._copy = ClientCopy("client", function)
+        self._asked = asked_for(function) | (parameters(function).keys() & {"round"})
+        self._repeating = [name for name in _REPEATING if options.get(name)]
+        if self._asked - {"round"}:
+            self._refuse_repeats()
         settings = options.pop("site_settings", None) or {}
         if not isinstance(settings, Mapping):
             raise GarrisonError('site_settings: expected a dictionary, like {"epochs": 2}')
@@ -54,15 +62,25 @@ class OwnClient:
         options |= dict.fromkeys(self.implied, 1)
         self._until, self._length = options.get("until_step"), options.get("max_step")
 
-    @cached_property
-    def _takes_round(self) -> bool:
-        return "round" in parameters(self._function)
+    def _refuse_repeats(self) -> None:
+        for name in self._repeating:
+            raise GarrisonError(
+                f"{name}: no worker can repeat the round of a client that has a number or a memory"
+                " of its own; leave it out"
+            )
 
-    def train(self, model: Any, data: Any, step: int, steps: int, rate: float) -> float | None:
-        """Returns the training loss, if the function gives one."""
+    def train(
+        self, model: Any, data: Any, memory: ClientMemory, step: int, steps: int, rate: float
+    ) -> float | None:
+        """Changes the model and the memory. Returns the training loss, if there is one."""
         model.zero_grad()
-        keywords = {"round": self._round(model, step, steps, rate)} if self._takes_round else {}
-        loss = self._function(model.train(), data, **keywords)
+        offered: dict[str, Any] = {"worker": memory.worker, "state": memory.state}
+        if "round" in self._asked:
+            offered["round"] = self._round(model, step, steps, rate)
+        with self._copy.having(memory.attributes) as function:
+            loss = function(model.train(), data, **{name: offered[name] for name in self._asked})
+        if memory.attributes:
+            self._refuse_repeats()
         if loss is None:
             return None
         if hasattr(loss, "state_dict") or isinstance(loss, Mapping):

@@ -23,6 +23,7 @@ from garrison._errors import GarrisonError
 from garrison._simulations.array_triggers import ArrayTriggers
 from garrison._simulations.attacked_examples import Asked, AttackedExamples
 from garrison._simulations.client_loss import ClientLoss
+from garrison._simulations.client_memory import ClientMemory
 from garrison._simulations.examples import Examples
 from garrison._simulations.flat_model import Batch, FlatModel
 from garrison._simulations.generators import own_randomness, seed_all, seeded
@@ -400,13 +401,14 @@ class SimulatedWorkers:
         asked = self._load(request._replace(weights=None) if is_loaded else request, training=None)
         step, steps, rate_bits = (jvm.read_int() for _ in range(3))
         rate = float(str(np.int32(rate_bits).view(np.float32)))
+        memory = ClientMemory.read(jvm)
         data = self._attacked.data_set(asked)
         if not request.slots and not len(self._rows):
             self._rows = request.state.new_empty(1, flat.dimension, device=self._device)
         slots = request.slots
         delta = self._memory.new(slots[0], flat.dimension) if slots else self._rows[0]
         try:
-            loss = client.train(self._model, data, step, steps, rate)
+            loss = client.train(self._model, data, memory, step, steps, rate)
         except Exception:
             # A loss may raise an error where an attack has merely ruined the model
             if not self._is_ruined(asked):
@@ -421,6 +423,7 @@ class SimulatedWorkers:
             self._code.refuse_client_of_given_model()
         reported = _WITHHELD if loss is None else np.array([loss], np.float32)
         tail = [*map(_array, flat.state()), reported]
+        memory.write(jvm)
         if slots:
             jvm.write(rows=tail)
         else:

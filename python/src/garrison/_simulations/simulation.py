@@ -60,7 +60,8 @@ def simulate(
             it returns after `torch.manual_seed(seed)`, and with the rest of `model`.
         client: Called as `client(model, data)`, it trains the model in place on a worker's data set
             for one round, and may return the training loss. The worker sends the model's change.
-            With a parameter `round`, it also gets the attributes of a site's `Round`.
+            With a parameter `round`, it also gets the attributes of a site's `Round`. With `worker`
+            it gets the worker's number, and with `state` a dictionary that this worker keeps.
         evaluate: Called as `evaluate(model, data)` on the test examples, it returns scores by name,
             as at a site. One with the name of a score of Garrison's replaces that score.
         update_objects: Whether a rule or attack object ends with the attributes of the last step.

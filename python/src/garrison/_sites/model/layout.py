@@ -63,6 +63,8 @@ class Layout:
         """The site's name for each of the server's, except for obsolete constants."""
         self.order = [self.names[name] for name in self._task.order if name in self.names]
         """The site's names in the order of the server's file, if that states one."""
+        self.local = [self.names[name] for name in sorted(self._task.local) if name in self.names]
+        """The site's names of the tensors that it trains for itself."""
         self._obsolete: Tensors = {}
         self._frozen, self._may_warn = self._site.frozen, True
         self._positions = {tensor.name: k for k, tensor in enumerate(task.held_tensors)}

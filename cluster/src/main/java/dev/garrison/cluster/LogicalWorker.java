@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.LocalAttack;
@@ -54,6 +55,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   private final List<TimedAttack> timedAttacks;
   private final List<LocalAttack> allAttacks;
   private final SparseSender sparse;
+  private final ClientMemory memory;
   private final double stateDecay;
   private boolean closed;
 
@@ -82,6 +84,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     this.stateDecay = stateDecay;
     this.sparse = new SparseSender(run);
     this.id = id;
+    this.memory = new ClientMemory(id);
     this.workers = workers;
     this.sources = sources;
     this.own = sources.apply(id);
@@ -181,7 +184,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       begin(own, step, work, parameters, bench);
       float[] averages = new float[bench.lane().stateSize()];
       GradientRequest request = bench.request(step, parameters, attacks, new float[0], averages);
-      ClientRound round = new ClientRound(step, work.steps(), work.rate());
+      ClientRound round = round(step, work, memory);
       ahead = new Report(client.get().train(request, round, row), averages);
       hooks.steer(row, scratch);
       return;
@@ -334,7 +337,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     Optional<ClientRounds> client = batch.gradients().client();
     if (client.isPresent()) {
       GradientRequest request = bench.request(step, parameters, attacks, row, averages);
-      float loss = client.get().train(request, new ClientRound(step, work.steps(), work.rate()));
+      float loss = client.get().train(request, round(step, work, memory));
       attacks.forEach(attack -> attack.steer(row));
       return loss;
     }
@@ -375,7 +378,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   }
 
   /** The mean gradient over all batches of a step, or a client's delta, before any attack. */
-  private static float[] cleanGradient(
+  private float[] cleanGradient(
       List<Part> sources, long step, LocalWork work, Parameters parameters, ComputeSlot bench) {
     int steps = Math.max(1, work.steps());
     float[] row = new float[parameters.dimension()];
@@ -386,7 +389,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       Optional<ClientRounds> client = source.gradients().client();
       if (client.isPresent()) {
         GradientRequest request = bench.request(step, parameters, List.of(), row, averages);
-        client.get().train(request, new ClientRound(step, work.steps(), work.rate()));
+        client.get().train(request, round(step, work, memory.copy()));
         mean.add(1.0 / sources.size(), row);
         continue;
       }
@@ -397,6 +400,10 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     }
     mean.writeTo(row);
     return row;
+  }
+
+  private ClientRound round(long step, LocalWork work, ClientMemory used) {
+    return new ClientRound(step, work.steps(), work.rate(), used);
   }
 
   /** The parameters as this worker's machine has them. */
@@ -418,11 +425,15 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   @Override
   public State save() {
-    return State.ofEach("attack", allAttacks).putAll(State.of(sparse)).putAll(State.of(transforms));
+    return State.ofEach("attack", allAttacks)
+        .putAll(State.of(sparse))
+        .putAll(State.of(transforms))
+        .putAll(State.of(memory));
   }
 
   @Override
   public void load(State state) {
+    state.loadInto(memory);
     state.loadInto(sparse);
     state.loadInto(transforms);
     state.loadIntoEach("attack", allAttacks);

@@ -147,7 +147,8 @@ final class PythonReplica {
               ask(python, "client", start, state, wanted, slots);
               python.writeLong(round.step());
               python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
-              python.flush();
+              round.memory().send(python);
+              round.memory().receive(python);
               caller.switchTo(round);
             })[0];
     System.arraycopy(tail, 0, statistics, 0, statistics.length);

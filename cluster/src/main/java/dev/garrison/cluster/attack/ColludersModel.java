@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.attacks.KnownModel;
@@ -243,7 +244,8 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
     if (ComputedInPython.hasClient(experiment.model())) {
       Seed draws = seed().derive("draws", worker).derive("step", number);
       Batch examples = new ClientRounds(experiment.train(), shard(worker), draws).examples(draws);
-      ClientRound round = new ClientRound(moment().step, steps, moment().localRate);
+      ClientRound round =
+          new ClientRound(moment().step, steps, moment().localRate, new ClientMemory(worker));
       lanes
           .computeIfAbsent(experiment.batchSize(), run().replica::lane)
           .clientDelta(moment().parameters, examples, round, draws, Row.of(out), new float[0]);

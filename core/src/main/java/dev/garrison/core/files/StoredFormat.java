@@ -32,7 +32,7 @@ public enum StoredFormat {
    * the server's model beside a fitted one 4.
    */
   HOME(4),
-  /** A home's limits, the lines of its log, and its notes on its data and its model. */
+  /** A home's limits, the lines of its log, and its notes on its data, its model and its client. */
   HOME_RECORDS(1),
   /** The privacy ledger in a site's home. */
   PRIVACY_LEDGER(3),

@@ -4,6 +4,7 @@ import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.update.LocalMomentum;
@@ -150,7 +151,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   /** Leaves the model delta in the place of the gradient; returns the last loss. */
   private float descend(long now, Parameters start, LocalWork work) {
     if (hasClient) {
-      ClientRound round = new ClientRound(now, work.steps(), work.rate());
+      ClientRound round = new ClientRound(now, work.steps(), work.rate(), ClientMemory.ofServer());
       return lane.clientDelta(
           start, batch, round, draws.derive("step", now), Row.of(gradient), new float[0]);
     }

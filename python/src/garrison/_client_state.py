@@ -1,0 +1,110 @@
+"""Stores what a client remembers as JSON and tensors, so that reading it can run no code."""
+
+import json
+from collections import Counter, OrderedDict, defaultdict, deque
+from collections.abc import Callable
+from typing import Any
+
+import numpy as np
+import safetensors.torch
+import torch
+
+from garrison._accelerator import nearest_device
+from garrison._bridge.part import is_required, parameters
+from garrison._errors import GarrisonError
+
+_TREE = "tree"
+_SEQUENCES: dict[str, Any] = {kind.__name__: kind for kind in (list, tuple, set, frozenset)}
+_MAPPINGS: dict[str, Any] = {kind.__name__: kind for kind in (dict, OrderedDict, Counter)}
+_FACTORIES: dict[str, Any] = {kind.__name__: kind for kind in (int, float, list, dict, set)}
+
+
+def asked_for(function: Callable[..., Any]) -> set[str]:
+    """Which of `worker` and `state` it takes. With a default but None, they are settings."""
+    further = list(parameters(function).values())[2:]
+    asked = {found.name for found in further if is_required(found) or found.default is None}
+    return asked & {"worker", "state"}
+
+
+def encode(**values: Any) -> bytes:
+    """`decode` returns the values as a dictionary."""
+    tensors: dict[str, torch.Tensor] = {}
+    try:
+        pairs = [[name, _tree(value, name, tensors)] for name, value in values.items()]
+    except RecursionError:
+        raise GarrisonError("client: its state contains itself; store a copy") from None
+    tree = json.dumps(["dict", pairs]).encode()
+    tensors[_TREE] = torch.frombuffer(bytearray(tree), dtype=torch.uint8)
+    return safetensors.torch.save(tensors)
+
+
+def decode(stored: bytes) -> Any:
+    """Tensors return to their devices, or to one that the machine has."""
+    try:
+        tensors = safetensors.torch.load(stored)
+        return _value(json.loads(tensors[_TREE].numpy().tobytes()), tensors)
+    except Exception as error:  # Each library fails in its own way
+        raise damaged() from error
+
+
+def damaged() -> GarrisonError:
+    return GarrisonError("client: its stored state is damaged; restore it, or use a new folder")
+
+
+def _tree(value: Any, name: str, tensors: dict[str, torch.Tensor]) -> Any:
+    def stored(tensor: torch.Tensor) -> str:
+        key = str(len(tensors))
+        tensors[key] = tensor.detach().to("cpu", copy=True).contiguous()
+        return key
+
+    def pairs() -> list[Any]:
+        places = ((key, part, f"{name}[{key!r}]") for key, part in value.items())
+        return [[_tree(key, at, tensors), _tree(part, at, tensors)] for key, part, at in places]
+
+    kind = type(value)
+    if value is None or kind in (bool, int, float, str):
+        return value
+    if kind in (torch.Tensor, torch.nn.Parameter) and value.layout == torch.strided:
+        trains = value.requires_grad and value.is_leaf
+        return ["tensor", stored(value), str(value.device), trains]
+    if (kind is np.ndarray or isinstance(value, np.generic)) and value.dtype.kind in "biuf":
+        return ["array" if kind is np.ndarray else "scalar", stored(torch.tensor(np.array(value)))]
+    if kind in _SEQUENCES.values() or kind is deque:
+        parts = [_tree(part, f"{name}[{k}]", tensors) for k, part in enumerate(value)]
+        return [kind.__name__, parts, *([value.maxlen] if kind is deque else [])]
+    if kind in _MAPPINGS.values():
+        return [kind.__name__, pairs()]
+    if kind is defaultdict and value.default_factory in _FACTORIES.values():
+        return [kind.__name__, pairs(), value.default_factory.__name__]
+    remedy = "tensors, arrays, numbers and texts, also in lists and dictionaries"
+    if hasattr(value, "state_dict"):
+        remedy = "its state_dict()"
+    raise GarrisonError(
+        f"client: {name} is a {kind.__name__}, which cannot be kept between rounds; let the"
+        f" parameter `state` hold {remedy}"
+    )
+
+
+def _value(tree: Any, tensors: dict[str, torch.Tensor]) -> Any:
+    def mapping(pairs: Any) -> dict[Any, Any]:
+        return {_value(key, tensors): _value(part, tensors) for key, part in pairs}
+
+    match tree:
+        case None | bool() | int() | float() | str():
+            return tree
+        case ["tensor", key, device, trains]:
+            tensor = tensors[key]
+            return tensor.to(nearest_device(device, tensor.dtype)).requires_grad_(trains)
+        case ["array", key]:
+            return tensors[key].numpy()
+        case ["scalar", key]:
+            return tensors[key].numpy()[()]
+        case ["deque", parts, length]:
+            return deque((_value(part, tensors) for part in parts), length)
+        case ["defaultdict", pairs, factory]:
+            return defaultdict(_FACTORIES[factory], mapping(pairs))
+        case [kind, pairs] if kind in _MAPPINGS:
+            return _MAPPINGS[kind](mapping(pairs))
+        case [kind, parts]:
+            return _SEQUENCES[kind](_value(part, tensors) for part in parts)
+    raise ValueError("no value has this form")
