@@ -18,7 +18,7 @@ from garrison._rehearsal.events import relay_warnings as _relay_warnings
 from garrison._simulations.comparison import Comparison, compare
 from garrison._simulations.leaderboard import leaderboard
 from garrison._simulations.outcome import Outcome
-from garrison._simulations.reports import Advice, RedTeam, Simulation
+from garrison._simulations.reports import Advice, PersonalModel, RedTeam, Simulation
 from garrison._simulations.simulation import advise, redteam, simulate
 from garrison._vote import Vote, vote
 
@@ -33,6 +33,7 @@ __all__ = [
     "GarrisonError",
     "NotEnoughRows",
     "Outcome",
+    "PersonalModel",
     "PreAggregator",
     "RedTeam",
     "Round",

@@ -31,7 +31,7 @@ class Asked(NamedTuple):
     factor: float
     poison: int
 
-    def part(self, places: slice) -> Asked:
+    def part(self, places: slice | NDArray[np.intp]) -> Asked:
         arrays = self.indices[places], self.triggers[places], self.targets[places]
         return Asked(*arrays, self.factor, self.poison)
 

@@ -10,7 +10,7 @@ from typing import Any
 from torch.utils.data import ConcatDataset, Subset
 
 from garrison._errors import GarrisonError
-from garrison._simulations.examples import Examples, check_data_set
+from garrison._simulations.examples import Examples, are_data_sets, check_data_set
 from garrison._simulations.held_out import HeldOut
 from garrison._simulations.options import PER_WORKER, is_data_set
 from garrison._simulations.task import Task
@@ -24,8 +24,19 @@ def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
     folder = options.get("checkpoint_dir") or options.get("report_dir")
     stored = Path(str(folder)).expanduser() if folder else None
     named = _training_sets(task, options)
-    held_out = None
-    if task.test is not None:
+    held_out, own_tests = None, list[int]()
+    if are_data_sets(task.test):
+        for k, data in enumerate(task.test):
+            check_data_set(f"test[{k}]", data)
+        own_tests = [len(data) for data in task.test]
+        options["nb_workers"] = options.get("nb_workers") or len(own_tests)
+        if str(options["nb_workers"]) != str(len(own_tests)):
+            raise GarrisonError(
+                f"test: has {len(own_tests)} data sets for {options['nb_workers']} workers; give"
+                " one for each, or one for all"
+            )
+        named["test"] = ConcatDataset(task.test)
+    elif task.test is not None:
         check_data_set("test", task.test)
         named["test"] = task.test
     elif verb == "advise":
@@ -49,7 +60,7 @@ def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
         check_data_set("trusted_examples", trusted)
         named["trusted_examples"] = trusted
         options["trusted_examples"] = len(named["trusted_examples"])
-    return Examples(named, task.collate_fn, stored, held_out)
+    return Examples(named, task.collate_fn, stored, held_out, own_tests)
 
 
 def _training_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:

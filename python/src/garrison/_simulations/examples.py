@@ -34,7 +34,10 @@ class Examples:
         collate: Collate | None,
         folder: Path | None = None,
         held_out: HeldOut | None = None,
+        own_tests: Sequence[int] = (),
     ) -> None:
+        self.own_tests = own_tests
+        """The size of each worker's part of the test examples; empty if all share them."""
         self._folder = folder
         self.held_out = held_out
         """How the test examples were taken from the user's training examples, if they were."""
@@ -65,6 +68,27 @@ class Examples:
         """The test examples, as `subset` gives them."""
         number = self.parts["test"][0]
         return self.subset(np.arange(*self.starts[number : number + 2]))
+
+    def test_of(self, worker: int) -> NDArray[np.int64]:
+        """The indices of a worker's test examples."""
+        number = self.parts["test"][0]
+        start, end = self.starts[number : number + 2]
+        if self.own_tests:
+            start += sum(self.own_tests[:worker])
+            end = start + self.own_tests[worker]
+        return np.arange(start, end)
+
+    def are_tests(self, indices: NDArray[np.int64]) -> bool:
+        return bool((self._locate(indices)[0] == self.parts["test"][0]).all())
+
+    def owners(self, indices: NDArray[np.int64], owns_data: bool) -> NDArray[np.int64]:
+        """Each example's worker, or -1. `owns_data` says whether each has a training set."""
+        sets, within = self._locate(indices)
+        owners = np.where(owns_data & (sets < len(self.parts["train"])), sets, -1)
+        if self.own_tests:
+            testers = np.cumsum(self.own_tests).searchsorted(within, "right")
+            owners = np.where(sets == self.parts["test"][0], testers, owners)
+        return owners.astype(np.int64)
 
     def subset(self, indices: NDArray[np.int64]) -> Any:
         """A data set for the user's functions. What lies in a TensorDataset comes as one."""
@@ -131,6 +155,16 @@ class Examples:
                 )
                 found.append(kept.numpy(force=True))
         return digest.result(), np.concatenate(found)
+
+
+def are_data_sets(given: Any) -> bool:
+    """Whether it is a list of data sets, and not a list of examples."""
+    if not (isinstance(given, list | tuple) and given):
+        return False
+    if isinstance(first := given[0], list):
+        return all(isinstance(example, Mapping | tuple | list) for example in first)
+    is_example = isinstance(first, Mapping | tuple | str | torch.Tensor | np.ndarray)
+    return not is_example and (hasattr(first, "__len__") or isinstance(first, IterableDataset))
 
 
 def check_data_set(name: str, data: Any) -> None:

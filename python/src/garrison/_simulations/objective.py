@@ -53,6 +53,10 @@ class Objective:
                 " or the model's last layer"
             )
 
+    def outputs_and_loss(self, model: Any, inputs: Any, targets: Any) -> tuple[Any, Any]:
+        outputs = forward(model, inputs)
+        return outputs, self.loss(outputs, targets)
+
     def loss(self, outputs: Any, targets: Any) -> Any:
         if self._is_probability and outputs.isnan().any():
             # This loss would raise, where an attack has merely ruined the model

@@ -25,6 +25,7 @@ _REASONS = {
         "server sites listen peers mpi transport on end_with_stdin"
     ),
     "only compare spreads its runs over processes": "processes",
+    "give local=, or test= with a data set for each worker": "personal",
     "give the options themselves": "config from",
     "it prints a page, so use the command garrison": "help version list describe",
     'add the penalty with an optimizer like "sgdw"': "l1_regularize l2_regularize",

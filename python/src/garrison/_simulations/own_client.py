@@ -44,7 +44,7 @@ class SimulatedRound:
 class OwnClient:
     """The function of one command."""
 
-    def __init__(self, function: Function, options: dict[str, Any]) -> None:
+    def __init__(self, function: Function, options: dict[str, Any], has_local: bool) -> None:
         """Takes from the options what only the client reads, and adds those that it implies."""
         for reason, names in _DOES_IT.items():
             for name in filter(options.get, names.split()):
@@ -52,7 +52,7 @@ class OwnClient:
         self._copy = ClientCopy("client", function)
         self._asked = asked_for(function) | (parameters(function).keys() & {"round"})
         self._repeating = [name for name in _REPEATING if options.get(name)]
-        if self._asked - {"round"}:
+        if self._asked - {"round"} or has_local:
             self._refuse_repeats()
         settings = options.pop("site_settings", None) or {}
         if not isinstance(settings, Mapping):

@@ -14,6 +14,23 @@ from garrison._simulations.outcome import Outcome
 
 
 @dataclass(frozen=True)
+class PersonalModel:
+    """What an honest worker has at the end of a simulation."""
+
+    worker: int
+    """Its number."""
+    scores: dict[str, float]
+    """Those of its model on its test set."""
+    state: dict[Any, Any] = field(repr=False)
+    """The last state of its client."""
+    _build: Callable[[], Any] = field(repr=False)
+
+    def model(self) -> Any:
+        """Returns a copy of the trained module with this worker's local layers."""
+        return self._build()
+
+
+@dataclass(frozen=True)
 class Simulation:
     """A finished run of `simulate`. Each list of rows fits `pandas.DataFrame`."""
 
@@ -29,6 +46,8 @@ class Simulation:
     """The run's folder, with `report.html`. Without one, `history` and `steps` are empty."""
     outcome: Outcome | None = field(default=None, repr=False)
     """All that the run concluded. None only if an earlier release of Garrison made the run."""
+    personal: list[PersonalModel] = field(default_factory=list, repr=False)
+    """An entry for each honest worker, if workers are scored."""
 
 
 @dataclass(frozen=True)

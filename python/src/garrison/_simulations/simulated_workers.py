@@ -1,8 +1,10 @@
 """Computes gradients and outputs for PythonReplica.java, with one copy of the user's model."""
 
+import logging
+import re
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -28,15 +30,16 @@ from garrison._simulations.examples import Examples
 from garrison._simulations.flat_model import Batch, FlatModel
 from garrison._simulations.generators import own_randomness, seed_all, seeded
 from garrison._simulations.gradient_ways import Batches, Rows
+from garrison._simulations.model_scores import ModelScores
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.own_client import OwnClient
-from garrison._simulations.own_scores import own_scores
 from garrison._simulations.partitions import divide
+from garrison._simulations.personal_models import PersonalModels
 from garrison._simulations.requests import Request, read_request
 from garrison._simulations.shared_rows import SharedRows
 from garrison._simulations.step_gradients import LOG, StepGradients
-from garrison._simulations.task import Function, Task
+from garrison._simulations.task import Task
 from garrison._simulations.task_code import TaskCode
 from garrison._simulations.threads import Lanes, leave_core_to_jvm
 from garrison.torch import save
@@ -47,6 +50,8 @@ _WITHHELD = np.array([0x7FC0_1055], np.uint32).view(np.float32)
 _TRIED = 32
 # The default of Flags.java
 _DEFAULT_BATCH = 32
+# That of PythonExperiment.java
+_DEFAULT_EVAL_BATCH = 128
 # A sample of a row takes one value in so many
 _SAMPLED = 1009
 # So many values of gradients wait for the JVM at most, unless one gradient has more
@@ -68,8 +73,9 @@ class SimulatedWorkers:
         functions: Functions,
         folder: Path,
         client: OwnClient | None,
+        personal: PersonalModels,
     ) -> None:
-        self._client, self._own_evaluate = client, task.evaluate
+        self._client, self._task, self.personal = client, task, personal
         self._keep_tuples, self._model_fn = task.keep_tuples, task.model_fn
         self._code, self._model = code, code.copy.model
         self._examples, self._trigger, self._functions = examples, task.trigger, functions
@@ -99,6 +105,7 @@ class SimulatedWorkers:
         self._interlude = 0
         self.batch_size: Any = None
         """That of the options, if they have one."""
+        self.eval_batch_size: Any = None
         self.score_names: list[str] = []
         """The names that the user's function for scores returned last."""
 
@@ -113,8 +120,12 @@ class SimulatedWorkers:
                 self._evaluate(jvm)
             case "client" if self._client:
                 self._train_client(self._client, jvm)
-            case "own-scores" if self._own_evaluate is not None:
-                self._score(self._own_evaluate, jvm)
+            case "own-scores":
+                self._score(jvm)
+            case "honest-workers":
+                self.personal.read(jvm)
+            case "scored-examples":
+                jvm.write(self.personal.scored(np.array(jvm.read_ints())))
             case "forge":
                 forge(jvm, self._callbacks, self._answer_within_call, self._known)
             case "partition":
@@ -233,7 +244,10 @@ class SimulatedWorkers:
         )
         self._objective = objective
         self._loss.settle(self._try_loss)
-        save(self._model, self._file)
+        parts = self._examples, self._attacked, objective, self.personal
+        self._scores = ModelScores(self._model, self._task, *parts, self._on_device)
+        with _exporting(self.exports):
+            save(self._model, self._file, local=self.personal.local, verify=self.exports)
         trusted = self._surveys.get("trusted")
         identity, hashes = self._code.hashes(trusted[0] if trusted else None)
         jvm.write(
@@ -247,7 +261,8 @@ class SimulatedWorkers:
             self._loss.takes_start,
             self._model_fn is not None,
             self._client is not None,
-            self._own_evaluate is not None,
+            self._task.evaluate is not None or self.personal.are_scored,
+            self.personal.are_scored,
             len(hashes),
             *(text for item in hashes.items() for text in item),
             *self._describe_memory(),
@@ -383,16 +398,11 @@ class SimulatedWorkers:
 
     def _evaluate(self, jvm: Connection) -> None:
         asked, made = self._load(self._read_request(jvm), training=False), self._known.made_batch
-        inputs, targets = self._on_device(made or self._attacked.batch(asked))
-        count = len(asked.indices)
-        with torch.no_grad():
-            outputs = forward(self._model, inputs)
-            loss = self._objective.loss(outputs, targets)
-            scores, correct = self._objective.scores(outputs, targets)
-        expected = count * (self._objective.classes or 1)
-        if self._objective.has_outputs and scores.numel() != expected:
-            raise GarrisonError(f"model: expected outputs for {count} examples, got {scores.shape}")
-        jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
+        if made:
+            outputs, loss, correct = self._scores.of_batch(made, len(asked.indices))
+        else:
+            outputs, loss, correct = self._scores.of_examples(asked)
+        jvm.write(rows=[_array(outputs), np.array([loss, correct], np.float32)])
 
     def _train_client(self, client: OwnClient, jvm: Connection) -> None:
         reloaded = self._reloaded_slot
@@ -408,11 +418,16 @@ class SimulatedWorkers:
         slots = request.slots
         delta = self._memory.new(slots[0], flat.dimension) if slots else self._rows[0]
         try:
-            loss = client.train(self._model, data, memory, step, steps, rate)
+            with self.personal.using(memory):
+                try:
+                    loss = client.train(self._model, data, memory, step, steps, rate)
+                finally:
+                    memory.local = self.personal.local_tensors()
         except Exception:
             # A loss may raise an error where an attack has merely ruined the model
-            if not self._is_ruined(asked):
-                raise
+            with self.personal.using(memory):
+                if not self._is_ruined(asked):
+                    raise
             loss = np.nan
             delta.fill_(np.nan)
         else:
@@ -435,10 +450,16 @@ class SimulatedWorkers:
             outputs = leaves(forward(self._model.eval(), inputs))
         return not all(part.isfinite().all() for part in outputs if torch.is_tensor(part))
 
-    def _score(self, evaluate: Function, jvm: Connection) -> None:
-        data = self._examples.subset(self._load(self._read_request(jvm), training=None).indices)
-        scores = own_scores(evaluate, self._model, data)
-        self.score_names = list(scores)
+    def _score(self, jvm: Connection) -> None:
+        request = self._read_request(jvm)
+
+        def reload() -> None:
+            self._load(request, training=None)
+
+        reload()
+        size = int(self.eval_batch_size or _DEFAULT_EVAL_BATCH)
+        scores = self._scores.own(request.asked[0], size, reload)
+        self.score_names = [name for name in scores if not re.match("worker-[0-9]+-", name)]
         values: list[Value] = [len(scores)]
         for name, score in scores.items():
             key = "top1-X-acc" if name == "accuracy" else name
@@ -468,6 +489,20 @@ class SimulatedWorkers:
 
     def _seed(self, number: int) -> None:
         seed_all(number, self._device)
+
+
+@contextmanager
+def _exporting(is_wanted: bool) -> Iterator[None]:
+    """Keeps the remarks on an export from those who have asked for none."""
+
+    def lets(_: logging.LogRecord) -> bool:
+        return is_wanted
+
+    logging.getLogger("garrison").addFilter(lets)
+    try:
+        yield
+    finally:
+        logging.getLogger("garrison").removeFilter(lets)
 
 
 def _has_nonzero(row: Any) -> bool:

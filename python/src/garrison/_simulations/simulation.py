@@ -51,7 +51,8 @@ def simulate(
         loss: Takes a batch's outputs and targets, and returns their mean loss. By further
             parameters without defaults, it gets the `model` that trains, and as `start` a list
             with the values that its `parameters()` had when the round of local steps began.
-        test: The data set for the scores. Without it, a fifth of the examples is held out.
+        test: The data set for the scores, or a list with one for each worker. Without it, a fifth
+            of the examples is held out.
         trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
         collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
         keep_tuples: Whether plain tuples within a batch stay tuples, or become lists. None gives
@@ -63,7 +64,8 @@ def simulate(
             With a parameter `round`, it also gets the attributes of a site's `Round`. With `worker`
             it gets the worker's number, and with `state` a dictionary that this worker keeps.
         evaluate: Called as `evaluate(model, data)` on the test examples, it returns scores by name,
-            as at a site. One with the name of a score of Garrison's replaces that score.
+            as at a site. One with the name of a score of Garrison's replaces that score. With a
+            parameter `worker` or `state`, it is called for each honest worker.
         update_objects: Whether a rule or attack object ends with the attributes of the last step.
             None is like True, but a `Rule`, `PreAggregator` or `Attack` then warns of the object.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
@@ -72,7 +74,7 @@ def simulate(
             a batch's inputs and targets, or an object whose `forge` takes an `AdversaryView`. By
             default f workers run it. `partition` may be a function that returns each worker's
             indices, with any of the parameters `seed`, `n` and `targets`. `trusted_examples` may
-            be the server's own data set.
+            be the server's own data set. `local` names the layers that stay with each worker.
 
     Raises:
         GarrisonError: If an option or the data cannot work.
@@ -105,7 +107,8 @@ def simulate(
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
     steps = reports.csv_rows(folder / "metrics.csv") if folder else []
-    return Simulation(workers.trained(), history, steps, result, folder, outcome)
+    trained = workers.trained()
+    return Simulation(trained, history, steps, result, folder, outcome, workers.personal.results())
 
 
 def redteam(
@@ -187,8 +190,7 @@ def advise(
     # The command line cannot express these
     own = {"model_fn": model_fn, "client": client, "evaluate": evaluate}
     given: dict[str, Any] = {name: part for name, part in own.items() if part is not None}
-    if client is not None and options.get("site_settings"):
-        given["site_settings"] = options["site_settings"]
+    given |= {name: options[name] for name in ("site_settings", "local") if options.get(name)}
     local = ("local_steps", "local_learning_rate") if client is not None else ()
     implied = [name for name in local if options.get(name) is None]
     if cli.is_data_set(options.get("trusted_examples")):
@@ -258,11 +260,13 @@ def _run(
         from garrison._simulations.generators import own_randomness
         from garrison._simulations.own_client import OwnClient
         from garrison._simulations.own_scores import check_metric
+        from garrison._simulations.personal_models import PersonalModels
         from garrison._simulations.simulated_workers import SimulatedWorkers
         from garrison._simulations.task_code import TaskCode
         from garrison._simulations.threads import own_threads
+    task = task._replace(local=options.pop("local", None) or task.local or ())
     _check(task)
-    client = None if task.client is None else OwnClient(task.client, options)
+    client = None if task.client is None else OwnClient(task.client, options, bool(task.local))
     examples = gather(verb, task, options)
     few_passes = has_few_passes(options)
     words = [verb, *cli.words(options, functions)]
@@ -277,11 +281,14 @@ def _run(
         as_given(functions.values()),
     ):
         code = TaskCode(task, options, functions, resumes=verb == "train", client=client)
-        if options.get("metric"):
-            check_metric(str(options["metric"]), task.evaluate, code.copy.model, examples.test())
-        workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client)
+        personal = PersonalModels(code.copy.model, task, examples, options)
+        if metric := options.get("metric"):
+            model, test = code.copy.model, examples.test()
+            check_metric(str(metric), task.evaluate, model, test, personal.are_scored)
+        workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client, personal)
         workers.exports = bool(options.get("export_dir"))
         workers.has_few_passes = verb == "train" and few_passes
+        workers.eval_batch_size = options.get("eval_batch_size")
         workers.batch_size = options.get("batch_size")
         if verb != "train":
             words += ["--processes", "1"]

@@ -17,3 +17,4 @@ class Task(NamedTuple):
     model_fn: Function | None
     client: Function | None
     evaluate: Function | None
+    local: Any = ()

@@ -10,6 +10,7 @@ from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
 from garrison._simulations.code_hash import code_hash
+from garrison._simulations.examples import are_data_sets
 from garrison._simulations.model_copy import LOSS_REMEDY, ModelCopy
 from garrison._simulations.options import ATTACKS
 from garrison._simulations.own_client import OwnClient
@@ -71,6 +72,10 @@ class TaskCode:
         parts = [self.copy.model, self._task.loss, self._task.trigger]
         if self._client:
             parts.append(repr((sorted(self._client.settings.items()), self._client.implied)))
+        if local := self._task.local:
+            parts.append(repr([local] if isinstance(local, str) else sorted(local)))
+        if are_data_sets(self._task.test):
+            parts.append(repr([len(data) for data in self._task.test]))
         hashes = dict(self._hashes)
         if self._resumes:
             parts += [*self._functions.values(), *self._settings()]

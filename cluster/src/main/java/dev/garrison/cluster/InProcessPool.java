@@ -194,6 +194,13 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
             id -> true,
             Custody.SIMULATED,
             space);
+    // Those that hold copies attack in other runs, with which this one is compared
+    replica.useClients(
+        workers.stream()
+            .filter(worker -> !settings.attacked().contains(worker.id()))
+            .filter(worker -> !settings.copying().contains(worker.id()))
+            .map(LogicalWorker::memory)
+            .toList());
     this.batches = settings.batches();
     this.rows = RowBuffers.ofProposals(space, codec, codec.length(replica.dimension()));
     this.coded =

@@ -439,6 +439,10 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     state.loadIntoEach("attack", allAttacks);
   }
 
+  ClientMemory memory() {
+    return memory;
+  }
+
   SparseSender sparse() {
     return sparse;
   }

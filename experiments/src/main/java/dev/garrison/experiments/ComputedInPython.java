@@ -22,13 +22,21 @@ public interface ComputedInPython extends Graphless {
     return model instanceof ComputedInPython python && python.hasOwnScores();
   }
 
+  /** Whether an evaluation needs the workers as they are at its step. */
+  static boolean scoresWorkers(Model model) {
+    return model instanceof ComputedInPython python && python.scoresWorkers();
+  }
+
   /** Returns PyTorch's memory, if the rows are to stay there. */
   Optional<PythonDevice> device();
 
   /** Whether the program gave {@code client}. */
   boolean hasClient();
 
-  /** Whether the program gave {@code evaluate}. */
+  /** Whether each honest worker's model is scored, with what its client remembers. */
+  boolean scoresWorkers();
+
+  /** Whether Python has further scores: those of {@code evaluate}, or of each worker. */
   boolean hasOwnScores();
 
   /** Whether it gives class scores or one value for each example, and not only a loss. */

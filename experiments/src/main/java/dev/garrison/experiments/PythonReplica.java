@@ -30,6 +30,7 @@ final class PythonReplica {
   private static final float[] NONE = {};
 
   private final PythonCaller caller = PythonCaller.current();
+  final PersonalScoring personal;
   private final DataShape data;
   private final Optional<PythonDevice> device;
   private final int width;
@@ -46,6 +47,7 @@ final class PythonReplica {
 
   PythonReplica(DataShape data, ComputedInPython model, int dimension, float[] initialState) {
     device = model.device();
+    personal = new PersonalScoring(model.scoresWorkers());
     this.data = data;
     this.initialState = initialState;
     width = model.hasOutputs() ? Math.max(1, data.classes()) : 0;
@@ -163,6 +165,9 @@ final class PythonReplica {
       examples.read(slot, all, slot);
     }
     return caller.call(python -> {
+      personal.send(python);
+      // Python loads the weights anew for each worker, so they must come with the request
+      caller.switchTo(all);
       ask(python, "own-scores", parameters, state, all, new Seed(0));
       // The user's function may change the weights that Python has loaded
       caller.switchTo(all);
@@ -219,6 +224,7 @@ final class PythonReplica {
       Optional<Replica.OutputListener> listener) {
     float[] state = stateOf(parameters);
     return caller.call(python -> {
+      personal.send(python);
       double losses = 0;
       double correct = 0;
       for (int from = 0; from < examples.size(); from += batchSize) {

@@ -87,6 +87,10 @@ public record Criterion(String label) {
   }
 
   private Optional<Metric> metric() {
+    String ofWorkers = label.replaceFirst("^(worst|mean)-worker-", "");
+    if (!ofWorkers.equals(label)) {
+      return PythonCaller.exists() ? Metric.find(ofWorkers) : Optional.empty();
+    }
     return VARIANTS.containsKey(label)
         ? Optional.of(VARIANTS.get(label))
         : Stream.of(Metric.values())

@@ -31,6 +31,7 @@ record PythonModel(
     boolean drawsWeights,
     boolean hasClient,
     boolean hasOwnScores,
+    boolean scoresWorkers,
     Map<String, String> codeHashes,
     Optional<PythonDevice> device)
     implements Model, ComputedInPython {

@@ -58,6 +58,7 @@ record PythonTask(
     boolean drawsWeights = python.readInt() != 0;
     boolean hasClient = python.readInt() != 0;
     boolean hasOwnScores = python.readInt() != 0;
+    boolean scoresWorkers = python.readInt() != 0;
     Map<String, String> code = readCodeHashes(python);
     Optional<PythonDevice> device = readDevice(python);
     PythonModel model =
@@ -68,6 +69,7 @@ record PythonTask(
             drawsWeights,
             hasClient,
             hasOwnScores,
+            scoresWorkers,
             code,
             device);
     python.writeText("layout");

@@ -58,7 +58,9 @@ public enum Metric {
 
   /** The direction of any key of an evaluation, whatever its prefixes. */
   public static boolean isHigherBetter(String key) {
-    String bare = key.replaceFirst("^(validation-)?(baseline-|worst-site-|unsuspected-)?", "");
+    String bare =
+        key.replaceFirst(
+            "^(validation-)?(baseline-|worst-site-|(worst|mean)-worker-|unsuspected-)?", "");
     return find(bare)
         .map(Metric::higherIsBetter)
         .orElse(

@@ -68,7 +68,7 @@ public final class Scoring {
 
   /** Scores a model on examples of the experiment's shape. */
   public Scores of(Parameters model, Dataset examples) {
-    return of(model, examples, (batch, outputs) -> {}, false);
+    return of(model, replica.scoredExamples(examples), (batch, outputs) -> {}, false);
   }
 
   /** Also shows the outputs to a listener, which needs a model that has outputs. */

@@ -188,7 +188,7 @@ final class FurtherScores {
   /** An attack's success, and for an ensemble also its ceiling. */
   private Map<String, Double> success(String name, Parameters parameters, Dataset data) {
     if (parts.ensemble().isEmpty()) {
-      return Map.of(name, replica.evaluate(parameters, data, batchSize).accuracy().orElseThrow());
+      return Map.of(name, replica.attackSuccess(parameters, data, batchSize));
     }
     Ballots ballots = parts.ensemble().get().ballots(parameters, data);
     return ImmutableMap.of(
