@@ -49,7 +49,7 @@ def test_fedbn_follows_a_plain_loop_across_a_resume(rows, monkeypatch):
         run = simulate(model, SETS, cross_entropy, **options)
     for rounds in 1, 4:
         models = with_local(model, SETS, step, "1.", rounds)
-        scores, row = list(map(accuracy, models, TESTS)), run.history[rounds]
+        scores, row = list(map(accuracy, models, TESTS, strict=True)), run.history[rounds]
         assert [row[f"worker-{k}-accuracy"] for k in range(5)] == pytest.approx(scores)
     for found, own in zip(run.personal, models, strict=True):
         assert_close(flat(found.model().state_dict().values()), flat(own.state_dict().values()))

@@ -89,12 +89,19 @@ def _channels_last(inputs: Any) -> Any:
     return inputs.unsqueeze(-1) if inputs.ndim == 3 else inputs
 
 
-def stamp_chosen(trigger: Callable[[Any], Any], inputs: Any, chosen: Any, tuples_as: type) -> Any:
-    """Applies a trigger to the chosen examples of a batch."""
+def stamp_chosen(
+    trigger: Callable[[Any], Any],
+    inputs: Any,
+    chosen: Any,
+    tuples_as: type,
+    names: tuple[str, str] = ("trigger", "inputs"),
+) -> Any:
+    """Applies a trigger to the chosen examples of a batch. Refusals use `names` for the two."""
+    name, values = names
 
     def mix(clean: Any, stamped: Any) -> Any:
         if clean.shape[:1] != chosen.shape:
-            raise GarrisonError("trigger: needs inputs with one row for each example; pad them")
+            raise GarrisonError(f"{name}: needs {values} with one row for each example; pad them")
         clean[chosen] = stamped[chosen].to(clean)
         return clean
 
@@ -104,6 +111,6 @@ def stamp_chosen(trigger: Callable[[Any], Any], inputs: Any, chosen: Any, tuples
     stamped = trigger(each_tensor(torch.clone, inputs, tuples_as=tuples_as))
     if shapes(stamped) != shapes(inputs) or None in shapes(inputs):
         raise GarrisonError(
-            "trigger: expected tensors of the inputs' shapes; return the changed inputs"
+            f"{name}: expected tensors of the {values}' shapes; return the changed {values}"
         )
     return each_tensor(mix, inputs, stamped, tuples_as=tuples_as)

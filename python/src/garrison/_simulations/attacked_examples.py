@@ -15,11 +15,13 @@ from garrison._bridge.functions import Functions
 from garrison._errors import GarrisonError
 from garrison._simulations.array_triggers import USERS_FUNCTION, ArrayTriggers, stamp_chosen
 from garrison._simulations.examples import Examples
-from garrison._simulations.task import Function
+from garrison._simulations.task import Task
 
 _TO_COLLUDE = "An attack that forges rows has a method forge(view) instead."
 # A client's examples are poisoned in batches of this size
 _BATCH = 32
+# That of RemoteInputs.java, for an example whose target the user's function gives
+_OWN_TARGET = -16_777_213
 
 
 class Asked(NamedTuple):
@@ -44,16 +46,19 @@ class AttackedExamples:
         examples: Examples,
         targets: NDArray[np.float32],
         arrays: ArrayTriggers,
-        trigger: Function | None,
+        task: Task,
         functions: Functions,
         tuples_as: type,
     ) -> None:
         self._examples, self._targets, self._functions = examples, targets, functions
-        self._arrays, self._trigger, self._tuples_as = arrays, trigger, tuples_as
+        self._arrays, self._trigger, self._tuples_as = arrays, task.trigger, tuples_as
+        self._target = task.target
 
     def batch(self, asked: Asked) -> Any:
         """Returns a pair of inputs and targets."""
         inputs, targets = self._examples.batch(asked.indices)
+        aimed = asked.targets == _OWN_TARGET
+        asked = asked._replace(targets=np.where(aimed, self._targets[asked.indices], asked.targets))
         if self._changes_targets(asked):
             targets = torch.from_numpy(asked.targets).to(targets).reshape(targets.shape)
         if asked.factor != 1:
@@ -67,6 +72,8 @@ class AttackedExamples:
             own = self._trigger if number == USERS_FUNCTION else None
             chosen = torch.from_numpy(asked.triggers == number)
             inputs = stamp_chosen(own or trigger, inputs, chosen, self._tuples_as)
+        if aimed.any():
+            targets = self._with_own_targets(inputs, targets, torch.from_numpy(aimed))
         return self._poisoned(asked.poison, inputs, targets) if asked.poison else (inputs, targets)
 
     def stacked(self, asked: Sequence[Asked]) -> tuple[Any, Any] | None:
@@ -75,7 +82,7 @@ class AttackedExamples:
         Only their targets may be changed.
         """
         indices, triggers, targets, factors, poisons = map(np.array, zip(*asked, strict=True))
-        if triggers.any() or poisons.any() or (factors != 1).any():
+        if triggers.any() or poisons.any() or (factors != 1).any() or _OWN_TARGET in targets:
             return None
         if (found := self._examples.gather(indices.reshape(-1))) is None:
             return None
@@ -106,6 +113,12 @@ class AttackedExamples:
         self._check_rows(rows[0], batches[0])
         poisoned = [example for part in rows for example in part]
         return [poisoned[place] for place in order]
+
+    def _with_own_targets(self, inputs: Any, targets: Any, chosen: Any) -> Any:
+        assert self._target is not None
+        marked = each_tensor(torch.clone, inputs, tuples_as=self._tuples_as)
+        target = partial(self._target, marked)
+        return stamp_chosen(target, targets, chosen, self._tuples_as, ("target", "targets"))
 
     def _changes_targets(self, asked: Asked) -> bool:
         return bool((asked.targets != self._targets[asked.indices]).any())

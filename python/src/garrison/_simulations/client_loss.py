@@ -1,12 +1,25 @@
 """Gives a loss the trained model, and the parameters that its round began with."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 import torch
 
 from garrison._bridge.decorators import decorated_code
 from garrison._bridge.part import is_required, parameters
+from garrison._errors import GarrisonError
+
+
+def models_loss(outputs: Any, targets: Any) -> Any:
+    """Stands for `loss=None`. It takes all that the model returns for inputs and `labels`."""
+    if isinstance(outputs, Mapping):
+        loss = outputs.get("loss")
+    else:
+        loss = outputs[0] if isinstance(outputs, tuple | list) else outputs
+        loss = getattr(outputs, "loss", loss)
+    if not torch.is_tensor(loss) or loss.numel() != 1:
+        raise GarrisonError("loss: is None, but the model returns no loss; give a function")
+    return loss
 
 
 class ClientLoss:

@@ -105,7 +105,7 @@ class Comparison:
 def compare(
     model: Any,
     datasets: Any,
-    loss: Callable[..., Any],
+    loss: Callable[..., Any] | None,
     *,
     defences: Sequence[Any] | Mapping[str, Any],
     percent: bool = False,

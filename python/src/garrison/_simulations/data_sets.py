@@ -66,7 +66,7 @@ def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
 def _training_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
     if inspect.isfunction(task.datasets):
         raise GarrisonError("datasets: got a function; give one data set, and partition=FUNCTION")
-    if isinstance(task.datasets, list | tuple) and task.datasets:
+    if isinstance(task.datasets, list | tuple) and _is_for_each(task.datasets, options):
         if options.get("partition") is not None:
             raise GarrisonError("partition: each worker has its own data set; give one for all")
         options["partition"] = PER_WORKER
@@ -77,6 +77,12 @@ def _training_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
     for name, data in named.items():
         check_data_set(name, data)
     return named
+
+
+def _is_for_each(given: Any, options: dict[str, Any]) -> bool:
+    """A list that is no longer than the number of workers is not meant as their examples."""
+    workers = options.get("nb_workers")
+    return are_data_sets(given) or 0 < len(given) <= int(workers or len(given))
 
 
 def _sample(named: dict[str, Any]) -> Any:

@@ -1,5 +1,6 @@
 """Computes the outputs and scores of the loaded model, or of the workers' own models."""
 
+import math
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -12,8 +13,8 @@ from garrison._simulations.examples import Examples
 from garrison._simulations.objective import Objective
 from garrison._simulations.own_scores import own_scores
 from garrison._simulations.personal_models import PersonalModels
-from garrison._simulations.task import Task
-from garrison._sites.scores import Scores
+from garrison._simulations.task import Function, Task
+from garrison._sites.scores import Scores, number
 
 
 class ModelScores:
@@ -84,6 +85,38 @@ class ModelScores:
                 sizes.append(len(places))
             return _pooled(parts, sizes)
         return found
+
+    def success(self, asked: Asked, batch_size: int, reload: Callable[[], None]) -> float:
+        """That of a backdoor, on examples with its trigger and its targets."""
+        if self._task.success is None:
+            return self._share_with_target(asked, batch_size)
+        if not self._personal.local:
+            return self._own_success(self._task.success, asked)
+        return sum(
+            self._own_success(self._task.success, asked.part(places)) * len(places)
+            for places, _ in self._by_worker(asked, reload)
+        ) / len(asked.indices)
+
+    def _own_success(self, success: Function, asked: Asked) -> float:
+        data = self._attacked.data_set(asked)
+        with torch.no_grad():
+            share = number("success: the result", success(self._model.eval(), data))
+        if share < 0 or share > 1:
+            raise GarrisonError(f"success: expected a share from 0 to 1, got {share}")
+        return share
+
+    def _share_with_target(self, asked: Asked, batch_size: int) -> float:
+        """Counts only the examples whose class the backdoor changes."""
+        self._model.eval()
+        hits = changed = 0
+        for start in range(0, len(asked.indices), batch_size):
+            part = asked.part(slice(start, start + batch_size))
+            wanted = self._attacked.batch(part)[1].reshape(-1).cpu()
+            differs = wanted != self._examples.batch(part.indices)[1].reshape(-1).cpu()
+            answers = self.of_examples(part)[0].argmax(1).cpu()
+            hits += int((differs & (answers == wanted)).sum())
+            changed += int(differs.sum())
+        return hits / changed if changed else math.nan
 
     def _by_worker(
         self, asked: Asked, reload: Callable[[], None] = lambda: None

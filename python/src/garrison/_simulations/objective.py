@@ -9,13 +9,36 @@ from numpy.typing import NDArray
 from torch import nn
 from torch.nn import functional
 
+from garrison._bridge.part import parameters
 from garrison._errors import GarrisonError
-from garrison._simulations.client_loss import ClientLoss
+from garrison._simulations.client_loss import ClientLoss, models_loss
 
 
 def forward(model: Any, inputs: Any) -> Any:
     outputs = model(**inputs) if isinstance(inputs, Mapping) else model(inputs)
     return getattr(outputs, "logits", outputs)
+
+
+def forward_with_labels(model: Any, inputs: Any, targets: Any) -> tuple[Any, Any]:
+    """The outputs and the loss of a model that computes its own."""
+    if isinstance(inputs, Mapping):
+        whole = model(**inputs, labels=targets)
+    else:
+        whole = model(inputs, labels=targets)
+    loss = models_loss(whole, targets)
+    if isinstance(whole, Mapping):
+        return whole.get("logits", ()), loss
+    plain = whole[1] if isinstance(whole, tuple | list) and len(whole) > 1 else ()
+    return getattr(whole, "logits", plain), loss
+
+
+def outputs_of(model: Any, inputs: Any, targets: Any, loss: ClientLoss) -> Any:
+    if loss.given is not models_loss:
+        return forward(model, inputs)
+    found = parameters(model)
+    if "labels" not in found and all(p.kind != p.VAR_KEYWORD for p in found.values()):
+        raise GarrisonError("loss: is None, but the model takes no `labels`; give a function")
+    return forward_with_labels(model, inputs, targets)[0]
 
 
 class Objective:
@@ -54,6 +77,8 @@ class Objective:
             )
 
     def outputs_and_loss(self, model: Any, inputs: Any, targets: Any) -> tuple[Any, Any]:
+        if self._loss.given is models_loss:
+            return forward_with_labels(model, inputs, targets)
         outputs = forward(model, inputs)
         return outputs, self.loss(outputs, targets)
 

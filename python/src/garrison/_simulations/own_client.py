@@ -4,12 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from garrison._bridge.functions import colludes
 from garrison._bridge.part import parameters
 from garrison._client_state import asked_for
 from garrison._errors import GarrisonError
 from garrison._simulations.client_copy import ClientCopy
 from garrison._simulations.client_memory import ClientMemory
-from garrison._simulations.task import Function
+from garrison._simulations.task import Function, Task
 from garrison._sites.model.layout import Tensors
 from garrison._sites.scores import number
 from garrison.torch import get_tensors
@@ -41,18 +42,22 @@ class SimulatedRound:
     run: str = "simulation"
 
 
-class OwnClient:
-    """The function of one command."""
+def is_client(attack: Any) -> bool:
+    """A client's first parameter is the model, where a function on batches has the inputs."""
+    return callable(attack) and not colludes(attack) and [*parameters(attack)][:1] == ["model"]
 
-    def __init__(self, function: Function, options: dict[str, Any], has_local: bool) -> None:
+
+class OwnClient:
+    """The functions of one command."""
+
+    def __init__(self, task: Task, options: dict[str, Any]) -> None:
         """Takes from the options what only the client reads, and adds those that it implies."""
         for reason, names in _DOES_IT.items():
             for name in filter(options.get, names.split()):
                 raise GarrisonError(f"{name}: not with client=, since your function {reason}")
-        self._copy = ClientCopy("client", function)
-        self._asked = asked_for(function) | (parameters(function).keys() & {"round"})
+        self._task, self._copies = task, dict[str, tuple[ClientCopy, set[str]]]()
         self._repeating = [name for name in _REPEATING if options.get(name)]
-        if self._asked - {"round"} or has_local:
+        if task.local or any(map(asked_for, filter(None, (task.client, task.attack_client)))):
             self._refuse_repeats()
         settings = options.pop("site_settings", None) or {}
         if not isinstance(settings, Mapping):
@@ -69,16 +74,32 @@ class OwnClient:
                 " of its own; leave it out"
             )
 
+    def choose(self, is_hostile: bool) -> tuple[str, Any]:
+        """The name and the function of a round's client."""
+        if is_hostile and self._task.attack_client is not None:
+            return "attack_client", self._task.attack_client
+        return "client", self._task.client
+
     def train(
-        self, model: Any, data: Any, memory: ClientMemory, step: int, steps: int, rate: float
+        self,
+        chosen: tuple[str, Function],
+        model: Any,
+        data: Any,
+        memory: ClientMemory,
+        work: tuple[int, int, float],
     ) -> float | None:
         """Changes the model and the memory. Returns the training loss, if there is one."""
+        name, given = chosen
+        if name not in self._copies:
+            asked = asked_for(given) | (parameters(given).keys() & {"round"})
+            self._copies[name] = ClientCopy(name, given), asked
+        copy, asked = self._copies[name]
         model.zero_grad()
         offered: dict[str, Any] = {"worker": memory.worker, "state": memory.state}
-        if "round" in self._asked:
-            offered["round"] = self._round(model, step, steps, rate)
-        with self._copy.having(memory.attributes) as function:
-            loss = function(model.train(), data, **{name: offered[name] for name in self._asked})
+        if "round" in asked:
+            offered["round"] = self._round(model, *work)
+        with copy.having(memory.attributes) as function:
+            loss = function(model.train(), data, **{key: offered[key] for key in asked})
         if memory.attributes:
             self._refuse_repeats()
         if loss is None:

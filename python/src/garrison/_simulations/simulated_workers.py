@@ -24,16 +24,16 @@ from garrison._device.memory import Memory
 from garrison._errors import GarrisonError
 from garrison._simulations.array_triggers import ArrayTriggers
 from garrison._simulations.attacked_examples import Asked, AttackedExamples
-from garrison._simulations.client_loss import ClientLoss
+from garrison._simulations.client_loss import ClientLoss, models_loss
 from garrison._simulations.client_memory import ClientMemory
 from garrison._simulations.examples import Examples
 from garrison._simulations.flat_model import Batch, FlatModel
 from garrison._simulations.generators import own_randomness, seed_all, seeded
 from garrison._simulations.gradient_ways import Batches, Rows
 from garrison._simulations.model_scores import ModelScores
-from garrison._simulations.objective import Objective, forward
+from garrison._simulations.objective import Objective, forward, outputs_of
 from garrison._simulations.output_layer import order_of_use, output_layer
-from garrison._simulations.own_client import OwnClient
+from garrison._simulations.own_client import OwnClient, is_client
 from garrison._simulations.partitions import divide
 from garrison._simulations.personal_models import PersonalModels
 from garrison._simulations.requests import Request, read_request
@@ -120,8 +120,10 @@ class SimulatedWorkers:
                 self._evaluate(jvm)
             case "client" if self._client:
                 self._train_client(self._client, jvm)
-            case "own-scores":
-                self._score(jvm)
+            case "own-scores" | "success":
+                self._score(request, jvm)
+            case "gives":
+                jvm.write(getattr(self._task, jvm.read_text()) is not None)
             case "honest-workers":
                 self.personal.read(jvm)
             case "scored-examples":
@@ -190,7 +192,8 @@ class SimulatedWorkers:
     def _try_model(self, batch: Any) -> tuple[Any, Objective]:
         inputs, targets = self._on_device(batch)
         with torch.no_grad(), order_of_use(self._model) as self._layers:
-            return inputs, Objective(self._loss, forward(self._model, inputs), targets, 2)
+            outputs = outputs_of(self._model, inputs, targets, self._loss)
+            return inputs, Objective(self._loss, outputs, targets, 2)
 
     def _try_loss(self) -> None:
         with own_randomness(), torch.no_grad():
@@ -198,6 +201,8 @@ class SimulatedWorkers:
             self._loss(forward(self._model, inputs), targets)
 
     def _takes_offsets(self) -> bool:
+        if self._loss.given is models_loss:
+            return False
         with own_randomness(), torch.no_grad():
             inputs, targets = self._on_device(self._first_batch())
             return self._objective.takes_offsets(forward(self._model, inputs), targets)
@@ -239,8 +244,10 @@ class SimulatedWorkers:
         }
         targets = np.concatenate([targets for _, targets in self._surveys.values()])
         objective.check(targets)
+        if self._task.target is not None and self._task.success is None and not objective.classes:
+            raise GarrisonError("target: the model has no classes to count; give success= too")
         self._attacked = AttackedExamples(
-            self._examples, targets, self._arrays, self._trigger, self._functions, self._tuples_as
+            self._examples, targets, self._arrays, self._task, self._functions, self._tuples_as
         )
         self._objective = objective
         self._loss.settle(self._try_loss)
@@ -332,9 +339,11 @@ class SimulatedWorkers:
         return True
 
     def _batch_loss(self, model: Any, batch: Batch) -> Any:
-        outputs = forward(model, batch.inputs)
-        if batch.offsets.numel():
-            outputs = self._objective.shifted(outputs, batch.offsets)
+        if not batch.offsets.numel():
+            return self._objective.outputs_and_loss(model, batch.inputs, batch.targets)[1]
+        if self._loss.given is models_loss:
+            raise GarrisonError("logit_offset: cannot reach into a model's own loss; give a loss")
+        outputs = self._objective.shifted(forward(model, batch.inputs), batch.offsets)
         return self._objective.loss(outputs, batch.targets)
 
     def _batches(self, asked: Sequence[Asked], seeds: Sequence[int], offsets: Any) -> Batches:
@@ -409,9 +418,12 @@ class SimulatedWorkers:
         request, flat = self._read_request(jvm), self._flat
         is_loaded = 0 < request.weights_slot == reloaded
         asked = self._load(request._replace(weights=None) if is_loaded else request, training=None)
-        step, steps, rate_bits = (jvm.read_int() for _ in range(3))
+        step, steps, rate_bits, is_hostile = (jvm.read_int() for _ in range(4))
         rate = float(str(np.int32(rate_bits).view(np.float32)))
         memory = ClientMemory.read(jvm)
+        chosen = client.choose(bool(is_hostile))
+        if asked.poison and is_client((attack := [*self._functions.items()][asked.poison - 1])[1]):
+            chosen, asked = attack, asked._replace(poison=0)
         data = self._attacked.data_set(asked)
         if not request.slots and not len(self._rows):
             self._rows = request.state.new_empty(1, flat.dimension, device=self._device)
@@ -420,7 +432,7 @@ class SimulatedWorkers:
         try:
             with self.personal.using(memory):
                 try:
-                    loss = client.train(self._model, data, memory, step, steps, rate)
+                    loss = client.train(chosen, self._model, data, memory, (step, steps, rate))
                 finally:
                     memory.local = self.personal.local_tensors()
         except Exception:
@@ -445,12 +457,12 @@ class SimulatedWorkers:
             jvm.write(_TRAVELLING, rows=[_array(delta), *tail])
 
     def _is_ruined(self, asked: Asked) -> bool:
-        inputs, _ = self._on_device(self._attacked.batch(asked.part(slice(_TRIED))))
+        inputs, targets = self._on_device(self._attacked.batch(asked.part(slice(_TRIED))))
         with torch.no_grad():
-            outputs = leaves(forward(self._model.eval(), inputs))
+            outputs = leaves(outputs_of(self._model.eval(), inputs, targets, self._loss))
         return not all(part.isfinite().all() for part in outputs if torch.is_tensor(part))
 
-    def _score(self, jvm: Connection) -> None:
+    def _score(self, kind: str, jvm: Connection) -> None:
         request = self._read_request(jvm)
 
         def reload() -> None:
@@ -458,8 +470,11 @@ class SimulatedWorkers:
 
         reload()
         size = int(self.eval_batch_size or _DEFAULT_EVAL_BATCH)
-        scores = self._scores.own(request.asked[0], size, reload)
-        self.score_names = [name for name in scores if not re.match("worker-[0-9]+-", name)]
+        if kind == "success":
+            scores = {kind: self._scores.success(request.asked[0], size, reload)}
+        else:
+            scores = self._scores.own(request.asked[0], size, reload)
+            self.score_names = [name for name in scores if not re.match("worker-[0-9]+-", name)]
         values: list[Value] = [len(scores)]
         for name, score in scores.items():
             key = "top1-X-acc" if name == "accuracy" else name

@@ -18,7 +18,7 @@ from garrison._simulations import options as cli
 from garrison._simulations import reports
 from garrison._simulations.outcome import Outcome, read_outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
-from garrison._simulations.task import Function, Task
+from garrison._simulations.task import FURTHER, Function, Task
 from garrison._sites.model.description import refuse_sharded
 
 Launch = Callable[[Sequence[str], Callable[[str], str]], Program]
@@ -29,7 +29,7 @@ _OUTDATED = re.compile("the run there was finished before .* changed")
 def simulate(
     model: Any,
     datasets: Any,
-    loss: Function,
+    loss: Function | None,
     *,
     test: Any = None,
     trigger: Function | None = None,
@@ -51,6 +51,7 @@ def simulate(
         loss: Takes a batch's outputs and targets, and returns their mean loss. By further
             parameters without defaults, it gets the `model` that trains, and as `start` a list
             with the values that its `parameters()` had when the round of local steps began.
+            With None, the model gets the targets as `labels`, and returns its own `loss`.
         test: The data set for the scores, or a list with one for each worker. Without it, a fifth
             of the examples is held out.
         trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
@@ -75,6 +76,8 @@ def simulate(
             default f workers run it. `partition` may be a function that returns each worker's
             indices, with any of the parameters `seed`, `n` and `targets`. `trusted_examples` may
             be the server's own data set. `local` names the layers that stay with each worker.
+            `attack_client` is the attackers' client. `target(inputs, targets)` returns a backdoor's
+            targets, and `success(model, data)` its success on marked examples, from 0 to 1.
 
     Raises:
         GarrisonError: If an option or the data cannot work.
@@ -114,7 +117,7 @@ def simulate(
 def redteam(
     model: Any,
     datasets: Any,
-    loss: Function,
+    loss: Function | None,
     *,
     test: Any = None,
     trigger: Function | None = None,
@@ -170,7 +173,7 @@ def run_redteam(
 def advise(
     model: Any,
     datasets: Any,
-    loss: Function,
+    loss: Function | None,
     *,
     test: Any = None,
     trigger: Function | None = None,
@@ -190,7 +193,7 @@ def advise(
     # The command line cannot express these
     own = {"model_fn": model_fn, "client": client, "evaluate": evaluate}
     given: dict[str, Any] = {name: part for name, part in own.items() if part is not None}
-    given |= {name: options[name] for name in ("site_settings", "local") if options.get(name)}
+    given |= {name: options[name] for name in ("site_settings", *FURTHER) if options.get(name)}
     local = ("local_steps", "local_learning_rate") if client is not None else ()
     implied = [name for name in local if options.get(name) is None]
     if cli.is_data_set(options.get("trusted_examples")):
@@ -256,20 +259,28 @@ def _run(
 ) -> tuple[bool, str, Any, Outcome | None]:
     """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
+        from garrison._batches import leaves
+        from garrison._simulations.client_loss import models_loss
         from garrison._simulations.data_sets import gather
         from garrison._simulations.generators import own_randomness
-        from garrison._simulations.own_client import OwnClient
+        from garrison._simulations.own_client import OwnClient, is_client
         from garrison._simulations.own_scores import check_metric
         from garrison._simulations.personal_models import PersonalModels
         from garrison._simulations.simulated_workers import SimulatedWorkers
         from garrison._simulations.task_code import TaskCode
         from garrison._simulations.threads import own_threads
-    task = task._replace(local=options.pop("local", None) or task.local or ())
+    further = {name: options.pop(name, None) for name in FURTHER}
+    task = task._replace(**{name: value for name, value in further.items() if value is not None})
+    loss = models_loss if task.loss is None else task.loss
+    task = task._replace(local=task.local or (), loss=loss)
     _check(task)
-    client = None if task.client is None else OwnClient(task.client, options, bool(task.local))
+    client = None if task.client is None else OwnClient(task, options)
     examples = gather(verb, task, options)
     few_passes = has_few_passes(options)
     words = [verb, *cli.words(options, functions)]
+    attacks = leaves([options.get(name) for name in cli.ATTACKS])
+    if client is None and any(map(is_client, attacks)):
+        raise GarrisonError("attack: is a client, so the honest workers need one; give client=")
     for part in map(functions.part, functions):
         part.exposure.serves_several_runs = verb != "train"
         if options.get("no_plugin_checks"):
@@ -317,9 +328,12 @@ def _check(task: Task) -> None:
     check_optional_bool("keep_tuples", task.keep_tuples)
     if not any(weight.requires_grad for weight in task.model.parameters()):
         raise GarrisonError("model: has no parameters to train; unfreeze a layer")
-    for name in "loss", "trigger", "collate_fn", "client", "evaluate":
+    for name, needed in ("attack_client", "client"), ("target", "trigger"):
+        if getattr(task, name) is not None and getattr(task, needed) is None:
+            raise GarrisonError(f"{name}: needs {needed}= too; give both, or neither")
+    for name in "loss", "trigger", "collate_fn", "client", "evaluate", *FURTHER[1:]:
         given = getattr(task, name)
-        if isinstance(given, type) or not (callable(given) or (given is None and name != "loss")):
+        if isinstance(given, type) or not (callable(given) or given is None):
             raise GarrisonError(f"{name}: expected a function or a callable object, got {given!r}")
     is_module = isinstance(task.model_fn, sys.modules["torch"].nn.Module)
     if task.model_fn is not None and (is_module or not callable(task.model_fn)):

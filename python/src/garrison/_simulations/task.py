@@ -9,7 +9,7 @@ Function = Callable[..., Any]
 class Task(NamedTuple):
     model: Any
     datasets: Any
-    loss: Function
+    loss: Any
     test: Any
     trigger: Function | None
     collate_fn: Function | None
@@ -18,3 +18,10 @@ class Task(NamedTuple):
     client: Function | None
     evaluate: Function | None
     local: Any = ()
+    attack_client: Function | None = None
+    target: Function | None = None
+    success: Function | None = None
+
+
+FURTHER = "local", "attack_client", "target", "success"
+"""The fields that come among the options."""

@@ -61,6 +61,8 @@ class TaskCode:
         parts = {"the model": task.model, "the loss": task.loss, "the trigger": task.trigger}
         parts |= {"the model_fn": task.model_fn, **self._functions}
         parts |= {"the client": task.client, "the evaluate": task.evaluate}
+        parts |= {"the attack_client": task.attack_client}
+        parts |= {"the target": task.target, "the success": task.success}
         return {name: Reach(part, own) for name, part in parts.items() if part is not None}
 
     def hashes(self, trusted_hash: str | None) -> tuple[str, dict[str, str]]:
@@ -80,6 +82,7 @@ class TaskCode:
         if self._resumes:
             parts += [*self._functions.values(), *self._settings()]
             parts += filter(None, (self._task.model_fn, trusted_hash, self._task.client))
+            parts += filter(None, (self._task.attack_client, self._task.target))
         elif trusted_hash:
             hashes["the trusted examples"] = trusted_hash
         # The prefix keeps the bytecode of different Pythons from being compared
@@ -124,7 +127,7 @@ class TaskCode:
         copy = self.copy
         copy.warn_of_own_references()
         copy.warn_of_reference("loss", self._reaches["the loss"], LOSS_REMEDY)
-        for name in "client", "evaluate":
+        for name in "client", "evaluate", "attack_client", "success":
             if own := self._reaches.get(f"the {name}"):
                 copy.warn_of_reference(name, own, _OWN_REMEDY)
         if self._task.trigger is not None:

@@ -26,12 +26,18 @@ abstract class TriggerAttack implements AttackTarget {
       boolean distributed,
       Supplier<Integer> usualTarget,
       AttackWindow window) {
+    boolean isOwn =
+        target.isEmpty() && data instanceof RemoteInputs remote && remote.gives("target");
     checkArgument(
-        data.shape().isClassification(), "needs a classification experiment, got a regression");
+        data.shape().isClassification() || (isOwn && source.isEmpty()),
+        data instanceof RemoteInputs
+            ? "needs a classification, or the functions trigger=, target= and success="
+            : "needs a classification experiment, got a regression");
     checkArgument(
         columns.isEmpty() || target.isPresent(), "columns needs a class too; give target:CLASS");
     this.trigger = BackdoorTrigger.of(data, columns, image, distributed);
-    this.target = target.map(data::classNumber).orElseGet(usualTarget);
+    this.target =
+        isOwn ? RemoteInputs.OWN_TARGET : target.map(data::classNumber).orElseGet(usualTarget);
     this.source = source.map(data::classNumber);
     this.window = window;
     checkArgument(

@@ -184,7 +184,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       begin(own, step, work, parameters, bench);
       float[] averages = new float[bench.lane().stateSize()];
       GradientRequest request = bench.request(step, parameters, attacks, new float[0], averages);
-      ClientRound round = round(step, work, memory);
+      ClientRound round = round(step, work);
       ahead = new Report(client.get().train(request, round, row), averages);
       hooks.steer(row, scratch);
       return;
@@ -337,7 +337,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     Optional<ClientRounds> client = batch.gradients().client();
     if (client.isPresent()) {
       GradientRequest request = bench.request(step, parameters, attacks, row, averages);
-      float loss = client.get().train(request, round(step, work, memory));
+      float loss = client.get().train(request, round(step, work));
       attacks.forEach(attack -> attack.steer(row));
       return loss;
     }
@@ -389,7 +389,9 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       Optional<ClientRounds> client = source.gradients().client();
       if (client.isPresent()) {
         GradientRequest request = bench.request(step, parameters, List.of(), row, averages);
-        client.get().train(request, round(step, work, memory.copy()));
+        client
+            .get()
+            .train(request, new ClientRound(step, work.steps(), work.rate(), memory.copy(), false));
         mean.add(1.0 / sources.size(), row);
         continue;
       }
@@ -402,8 +404,10 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     return row;
   }
 
-  private ClientRound round(long step, LocalWork work, ClientMemory used) {
-    return new ClientRound(step, work.steps(), work.rate(), used);
+  private ClientRound round(long step, LocalWork work) {
+    boolean isHostile =
+        timedAttacks.stream().anyMatch(timed -> timed.window().lets(timed.attack(), step));
+    return new ClientRound(step, work.steps(), work.rate(), memory, isHostile);
   }
 
   /** The parameters as this worker's machine has them. */

@@ -148,7 +148,10 @@ final class PythonReplica {
               caller.switchTo(round);
               ask(python, "client", start, state, wanted, slots);
               python.writeLong(round.step());
-              python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
+              python.writeInts(
+                  round.localSteps(),
+                  Float.floatToIntBits(round.rate()),
+                  round.isHostile() ? 1 : 0);
               round.memory().send(python);
               round.memory().receive(python);
               caller.switchTo(round);
@@ -159,6 +162,18 @@ final class PythonReplica {
 
   /** See {@link Replica#ownScores}. */
   Map<String, Double> ownScores(Parameters parameters, Dataset examples) {
+    return askScores("own-scores", parameters, examples);
+  }
+
+  /** Returns what the program's own functions make of examples with a trigger and a target. */
+  OptionalDouble ownSuccess(Parameters parameters, Dataset triggered) {
+    if (caller.ask("gives", "success") + caller.ask("gives", "target") == 0) {
+      return OptionalDouble.empty();
+    }
+    return OptionalDouble.of(askScores("success", parameters, triggered).get("success"));
+  }
+
+  private Map<String, Double> askScores(String request, Parameters parameters, Dataset examples) {
     float[] state = stateOf(parameters);
     Batch all = new Batch(data, examples.size());
     for (int slot = 0; slot < all.size(); slot++) {
@@ -168,7 +183,7 @@ final class PythonReplica {
       personal.send(python);
       // Python loads the weights anew for each worker, so they must come with the request
       caller.switchTo(all);
-      ask(python, "own-scores", parameters, state, all, new Seed(0));
+      ask(python, request, parameters, state, all, new Seed(0));
       // The user's function may change the weights that Python has loaded
       caller.switchTo(all);
       Map<String, Double> scores = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.attacks.AttackersClient;
 import dev.garrison.attacks.KnownModel;
 import dev.garrison.cluster.update.ClientRounds;
 import dev.garrison.cluster.update.LocalMomentum;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -39,7 +41,7 @@ import java.util.function.Supplier;
  * Gives a colluding attack the model of a run. It computes only what the attack asks for, so other
  * attacks pay nothing for it. One thread.
  */
-public final class ColludersModel implements KnownModel, AutoCloseable {
+public final class ColludersModel implements KnownModel, AttackersClient, AutoCloseable {
   private record Placed(String name, List<Integer> shape, int from, int to) implements Tensor {}
 
   private record Run(
@@ -242,13 +244,7 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   public void update(int worker, long number, float[] out) {
     int steps = moment().localSteps;
     if (ComputedInPython.hasClient(experiment.model())) {
-      Seed draws = seed().derive("draws", worker).derive("step", number);
-      Batch examples = new ClientRounds(experiment.train(), shard(worker), draws).examples(draws);
-      ClientRound round =
-          new ClientRound(moment().step, steps, moment().localRate, new ClientMemory(worker));
-      lanes
-          .computeIfAbsent(experiment.batchSize(), run().replica::lane)
-          .clientDelta(moment().parameters, examples, round, draws, Row.of(out), new float[0]);
+      runClient(worker, number, _ -> {}, new ClientMemory(worker), false, Row.of(out));
       return;
     }
     if (steps == 0) {
@@ -264,6 +260,28 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
     }
     System.arraycopy(parameters, 0, out, 0, out.length);
     Vectors.axpy(-1, reached, out);
+  }
+
+  @Override
+  public void train(int worker, Consumer<Batch> poison, ClientMemory memory, Row out) {
+    runClient(worker, moment().step, poison, memory, true, out);
+  }
+
+  private void runClient(
+      int worker,
+      long number,
+      Consumer<Batch> poison,
+      ClientMemory memory,
+      boolean isHostile,
+      Row out) {
+    Moment now = moment();
+    Seed draws = seed().derive("draws", worker).derive("step", number);
+    Batch examples = new ClientRounds(experiment.train(), shard(worker), draws).examples(draws);
+    poison.accept(examples);
+    ClientRound round = new ClientRound(now.step, now.localSteps, now.localRate, memory, isHostile);
+    lanes
+        .computeIfAbsent(experiment.batchSize(), run().replica::lane)
+        .clientDelta(now.parameters, examples, round, draws, out, new float[0]);
   }
 
   @Override

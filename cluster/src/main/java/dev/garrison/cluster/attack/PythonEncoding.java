@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.python.ExampleField;
+import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.attacks.RemoteInputs;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.formats.InputRange;
@@ -20,6 +21,11 @@ record PythonEncoding(PythonExperiment experiment) implements RemoteInputs {
   @Override
   public DataShape shape() {
     return experiment.train().shape();
+  }
+
+  @Override
+  public boolean gives(String keyword) {
+    return PythonCaller.current().ask("gives", keyword) != 0;
   }
 
   @Override

@@ -9,5 +9,7 @@ import dev.garrison.aggregators.python.ClientMemory;
  * @param localSteps the run's number of local steps, which the client need not follow
  * @param rate the run's local learning rate at this step, likewise
  * @param memory the worker's, which the round changes
+ * @param isHostile whether the worker attacks in this round, with any client of the attackers
  */
-public record ClientRound(long step, int localSteps, float rate, ClientMemory memory) {}
+public record ClientRound(
+    long step, int localSteps, float rate, ClientMemory memory, boolean isHostile) {}

@@ -13,7 +13,8 @@ public interface Participation {
     int workers = config.population().workers();
     // An asynchronous server asks all, and it depends on their answers who is first
     int asked = config.arrivals().isEmpty() ? config.rounds().participants() : workers;
-    return new DrawnWorkers(workers, asked, config.numerics().seed());
+    return PlacedAttackers.around(
+        new DrawnWorkers(workers, asked, config.numerics().seed()), config);
   }
 
   /** Number n of all workers. */

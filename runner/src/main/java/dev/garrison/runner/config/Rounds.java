@@ -19,6 +19,7 @@ import java.util.OptionalLong;
  * @param declared number of Byzantine workers among those drawn for a step, as the rule is told
  * @param weighted whether workers are weighted by their numbers of examples rather than equally
  * @param weightCap greatest weight of a worker
+ * @param sampledAttackers number of attackers drawn for each attacked step; empty for chance
  */
 public record Rounds(
     int localSteps,
@@ -27,7 +28,27 @@ public record Rounds(
     int participants,
     int declared,
     boolean weighted,
-    OptionalLong weightCap) {
+    OptionalLong weightCap,
+    Optional<Integer> sampledAttackers) {
+  /** Leaves it to chance how many attackers a sample has. */
+  public Rounds(
+      int localSteps,
+      Optional<PluginSpec> localLearningRate,
+      float localMomentum,
+      int participants,
+      int declared,
+      boolean weighted,
+      OptionalLong weightCap) {
+    this(
+        localSteps,
+        localLearningRate,
+        localMomentum,
+        participants,
+        declared,
+        weighted,
+        weightCap,
+        Optional.empty());
+  }
 
   /**
    * Reads the settings.
@@ -51,6 +72,10 @@ public record Rounds(
       Flags.WEIGHT_CAP.refuseIfGiven(options, "goes with --weights examples");
     }
     int participants = participants(options, workers);
+    if (participants == workers) {
+      Flags.SAMPLED_ATTACKERS.refuseIfGiven(
+          options, "goes with --participation: otherwise all workers take part");
+    }
     return new Rounds(
         steps,
         Flags.LOCAL_LEARNING_RATE.find(options),
@@ -58,7 +83,8 @@ public record Rounds(
         participants,
         declared(options, new DrawnFaults(workers, byzantine, participants), length, remote),
         weighted,
-        Flags.WEIGHT_CAP.find(options).map(OptionalLong::of).orElse(OptionalLong.empty()));
+        Flags.WEIGHT_CAP.find(options).map(OptionalLong::of).orElse(OptionalLong.empty()),
+        Flags.SAMPLED_ATTACKERS.find(options));
   }
 
   /** Reads an integer as a number of workers, and a decimal number as a share of them. */
@@ -113,7 +139,8 @@ public record Rounds(
         population.workers(),
         population.declared(),
         weighted,
-        weightCap);
+        weightCap,
+        sampledAttackers);
   }
 
   /** The same with as many workers in a step as an asynchronous server waits for. */
@@ -125,7 +152,8 @@ public record Rounds(
         buffer,
         Math.min(buffer, byzantine),
         weighted,
-        weightCap);
+        weightCap,
+        sampledAttackers);
   }
 
   /** Number of batches that a worker processes in one step of the server. */

@@ -581,6 +581,18 @@ public final class Flags {
           .in(Scope.RESOLVED)
           .needs(Feature.SAMPLING)
           .recorded(Recorded.ALWAYS);
+  public static final RunOption<Integer> SAMPLED_ATTACKERS =
+      WORKERS
+          .integer(
+              "sampled-attackers",
+              "K",
+              1,
+              "with --participation: attackers in the sample of each attacked step; default: by chance")
+          .needs(Feature.SAMPLING)
+          .recorded(Recorded.IF_GIVEN)
+          .refusedWith(
+              Circumstance.REMOTE_WORKERS,
+              "is for simulations; a real server does not know its attackers");
   public static final RunOption<String> WEIGHTS =
       WORKERS
           .choice(

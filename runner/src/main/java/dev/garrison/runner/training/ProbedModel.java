@@ -74,7 +74,12 @@ public final class ProbedModel implements AutoCloseable {
    * @param validation whether on the held-out examples instead of the test examples
    */
   public Optional<Double> success(AttackTarget attack, boolean validation) {
-    return triggered(attack, validation).map(this::accuracy);
+    int batchSize = run.parts.experiment().evalBatchSize();
+    return triggered(attack, validation)
+        .map(examples ->
+            run.parts.ensemble().isPresent()
+                ? accuracy(examples)
+                : run.parts.replica().attackSuccess(result.model(), examples, batchSize));
   }
 
   /** The greatest success that any f models could give the attack; empty but for an ensemble. */

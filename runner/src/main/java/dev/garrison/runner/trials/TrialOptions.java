@@ -51,6 +51,7 @@ public final class TrialOptions {
           Flags.BYZANTINE_IDS,
           Flags.BYZANTINE_PLACEMENT,
           Flags.ATTACKER_DATA,
+          Flags.SAMPLED_ATTACKERS,
           Flags.LOCAL_ATTACK,
           Flags.NB_LOCAL_BYZ_WORKERS,
           Flags.LOCAL_ATTACK_IDS);

@@ -131,6 +131,7 @@ class RunnerOptionsTest {
             --local-learning-rate-args initial-rate:1 | --local-steps 3 --local-learning-rate fixed
             --participation 3
             --round-f 2 | only --aggregator=average --nb-workers=11 --nb-decl-byz-workers=3 --participation=3 --max-step=1
+            --sampled-attackers 1 | --participation 3
             --weights examples
             --weight-cap 3 | --weights examples
             --worker-momentum 0.5

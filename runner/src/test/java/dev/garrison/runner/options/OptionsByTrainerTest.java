@@ -83,6 +83,7 @@ class OptionsByTrainerTest {
       --staleness-power 1
       --pace 0=3
       --round-f 2 | --nb-workers 90 --f 3 --participation 7
+      --sampled-attackers 2 | --nb-workers 90 --f 3 --participation 7 --attack reverse --nb-real-byz-workers 3
       --weights examples | --partition dirichlet --aggregator average --f 0
       --weight-cap 3 | --partition dirichlet --aggregator average --f 0 --weights examples
       --worker-momentum 0.5

@@ -151,7 +151,8 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   /** Leaves the model delta in the place of the gradient; returns the last loss. */
   private float descend(long now, Parameters start, LocalWork work) {
     if (hasClient) {
-      ClientRound round = new ClientRound(now, work.steps(), work.rate(), ClientMemory.ofServer());
+      ClientRound round =
+          new ClientRound(now, work.steps(), work.rate(), ClientMemory.ofServer(), false);
       return lane.clientDelta(
           start, batch, round, draws.derive("step", now), Row.of(gradient), new float[0]);
     }
