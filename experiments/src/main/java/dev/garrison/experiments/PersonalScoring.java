@@ -8,7 +8,7 @@ import dev.garrison.core.Batch;
 import java.io.IOException;
 import java.util.List;
 
-/** Shows {@code personal_models.py} the honest workers, whose own models it scores. Any thread. */
+/** Shows {@code personal_models.py} the honest workers, whose own models it scores. Thread-safe. */
 final class PersonalScoring {
   private final boolean isWanted;
   private volatile List<ClientMemory> honest = List.of(new ClientMemory(0));

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * Client sampling as in papers on backdoors, where each attacked step has a fixed number of the
- * attackers. Other steps are drawn as without an attack. Immutable, any thread.
+ * attackers. Other steps are drawn as without an attack. Immutable.
  *
  * @param count the number of attackers in an attacked step
  */
