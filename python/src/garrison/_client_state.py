@@ -35,7 +35,8 @@ def encode(**values: Any) -> bytes:
         raise GarrisonError("client: its state contains itself; store a copy") from None
     tree = json.dumps(["dict", pairs]).encode()
     tensors[_TREE] = torch.frombuffer(bytearray(tree), dtype=torch.uint8)
-    return safetensors.torch.save(tensors)
+    stored: bytes = safetensors.torch.save(tensors)
+    return stored
 
 
 def decode(stored: bytes) -> Any:

@@ -63,9 +63,10 @@ class ClientCopy:
 
 
 def _attributes(client: Function) -> dict[str, Any]:
-    match object.__getstate__(owner(client)):
+    state: Any = object.__getstate__(owner(client))
+    match state:
         case (plain, dict(slots)):
-            return (plain or {}) | slots
+            return {**(plain or {}), **slots}
         case dict(plain):
             return plain
     return {}

@@ -12,6 +12,7 @@ from garrison._errors import GarrisonError
 
 def models_loss(outputs: Any, targets: Any) -> Any:
     """Stands for `loss=None`. It takes all that the model returns for inputs and `labels`."""
+    loss: Any
     if isinstance(outputs, Mapping):
         loss = outputs.get("loss")
     else:

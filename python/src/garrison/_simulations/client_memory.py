@@ -57,5 +57,5 @@ class ClientMemory:
 def _unpacked(values: NDArray[np.float32]) -> bytes:
     with np.errstate(invalid="ignore"):
         words = values.astype("<u4")
-    stored = words[1:, None].view(np.uint8)[:, :_WIDTH].tobytes()
+    stored: bytes = words[1:, None].view(np.uint8)[:, :_WIDTH].tobytes()
     return stored[: len(stored) - int(words[0])]
