@@ -96,6 +96,8 @@ class Site:
             it if either end refuses the other, a limit is reached, or `max_wait` has passed.
     """
 
+    _results: Results
+
     def __init__(
         self,
         invitation: str | os.PathLike[str] | Mapping[str, Any] | Module | None = None,
