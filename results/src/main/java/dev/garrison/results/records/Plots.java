@@ -27,7 +27,7 @@ import org.jfree.data.xy.YIntervalSeriesCollection;
  * Java without graphics, this class still loads and reports the problem. Any thread.
  *
  * @param folder created if necessary
- * @param title what was trained, and how
+ * @param title what was trained, and how; it stands below the loss and the accuracy
  * @param changes marked in the figures and described below them
  * @param success of a targeted attack
  * @param ofMedians whether the test scores are medians over sites
@@ -138,6 +138,7 @@ public record Plots(
     add(curves, batches, Curves.below(ceiling, run.training()), width, run.last());
     Range steps = Axes.upTo(run.last());
     return figure(
+        "Loss",
         Axes.loss("Loss (mean per example)", List.of(curves), steps, ceiling, false),
         curves,
         run,
@@ -149,6 +150,7 @@ public record Plots(
     add(curves, tested(), Curves.percent(run.testAccuracy()), 1, run.last());
     add(curves, "attack success", Curves.percent(success), 1, run.last());
     return figure(
+        "Accuracy",
         Axes.percent(
             success.isEmpty() ? "Test accuracy (%)" : "Test accuracy and attack success (%)",
             List.of(curves),
@@ -160,6 +162,9 @@ public record Plots(
 
   private List<String> notes(RunCurves run) {
     List<String> notes = new ArrayList<>();
+    if (!title.isEmpty()) {
+      notes.add(title);
+    }
     changes.forEach(change -> notes.addAll(change.note("The run")));
     run.diverged()
         .ifPresent(step ->
@@ -179,11 +184,15 @@ public record Plots(
   }
 
   private Figure figure(
-      ValueAxis y, YIntervalSeriesCollection curves, RunCurves run, List<String> notes) {
+      String quantity,
+      ValueAxis y,
+      YIntervalSeriesCollection curves,
+      RunCurves run,
+      List<String> notes) {
     Panel panel =
         new Panel("", Axes.counts("Step (updates made)", Axes.upTo(run.last())), y, curves);
     changes.forEach(change -> panel.mark(change.step(), Look.GREY));
-    return Figure.of(title, ImmutableList.of(ImmutableList.of(panel)), String.join("\n", notes));
+    return Figure.of(quantity, ImmutableList.of(ImmutableList.of(panel)), String.join("\n", notes));
   }
 
   private void write(String name, Supplier<Figure> figure) {

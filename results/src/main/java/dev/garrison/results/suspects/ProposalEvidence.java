@@ -65,9 +65,13 @@ final class ProposalEvidence {
   private final Inequality inequality;
   private final Map<StepWindow, MedianWorker> medians;
   private final double greatestInfluence;
+  private final long steps;
+  private final long lastMeasured;
 
-  /** Takes all rows of a run. */
-  ProposalEvidence(List<ProposalStats> all, Inequality inequality) {
+  /** Takes all rows of a run, and its number of steps. */
+  ProposalEvidence(List<ProposalStats> all, long steps, Inequality inequality) {
+    this.steps = steps;
+    lastMeasured = all.stream().mapToLong(ProposalStats::last).max().orElse(0);
     this.inequality = inequality;
     medians = MedianWorker.byWindow(all);
     greatestInfluence =
@@ -316,14 +320,13 @@ final class ProposalEvidence {
     return found;
   }
 
-  private static Optional<Finding> finding(Concern concern, List<ProposalStats> rows, String what) {
+  private Optional<Finding> finding(Concern concern, List<ProposalStats> rows, String what) {
     long first = rows.get(0).first();
     long last = Iterables.getLast(rows).last();
-    return Optional.of(
-        new Finding(
-            concern,
-            what + (first == last ? " at step " + first : " within steps " + first + " to " + last),
-            rows));
+    String when = first == last ? " at step " + first : " within steps " + first + " to " + last;
+    // Otherwise a reader takes the end of the sample for the end of the fault
+    String remark = last == lastMeasured && last < steps ? " (the last one measured)" : "";
+    return Optional.of(new Finding(concern, what + when + remark, rows));
   }
 
   static long count(List<ProposalStats> rows) {

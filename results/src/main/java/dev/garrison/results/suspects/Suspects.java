@@ -83,7 +83,7 @@ public final class Suspects {
     this.holdings = holdings;
     this.nodes = nodes;
     this.roster = roster;
-    this.proposals = new ProposalEvidence(roster.stats(), inequality);
+    this.proposals = new ProposalEvidence(roster.stats(), roster.steps(), inequality);
     List<Participant> all = roster.participants();
     this.exclusions = new Exclusions(all, roster.noun());
     CountEvidence counts =

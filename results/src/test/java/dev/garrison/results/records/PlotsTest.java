@@ -91,6 +91,13 @@ class PlotsTest {
     assertTrue(svg("accuracy").contains(">" + TITLE + "<"));
   }
 
+  @Test
+  void theTitleSaysWhatIsDrawn() {
+    RunCurves run = run(falling(50, 1), NONE, falling(3, 10));
+    assertEquals("Accuracy", plots().accuracy(run).chart().getTitle().getText());
+    assertEquals("Loss", plots().loss(run).chart().getTitle().getText());
+  }
+
   private List<String> files() throws IOException {
     try (Stream<Path> files = Files.list(folder.resolve("plots"))) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();

@@ -77,7 +77,8 @@ public final class MeasuredRun {
 
   public static ListMultimap<Integer, Finding> findings(
       List<ProposalStats> rows, Inequality inequality) {
-    ProposalEvidence evidence = new ProposalEvidence(rows, inequality);
+    long steps = rows.stream().mapToLong(ProposalStats::last).max().orElse(0);
+    ProposalEvidence evidence = new ProposalEvidence(rows, steps, inequality);
     ListMultimap<Integer, Finding> found = LinkedListMultimap.create();
     rows.stream()
         .collect(Collectors.groupingBy(ProposalStats::worker))

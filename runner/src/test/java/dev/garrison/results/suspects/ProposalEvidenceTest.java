@@ -69,6 +69,24 @@ class ProposalEvidenceTest {
   }
 
   @Test
+  void aFindingSaysIfItEndsOnlyBecauseNoLaterStepWasMeasured() {
+    windows(1, 1, 10, 0.8f, 1);
+    assertEquals("within steps 1 to 8 (the last one measured)", stepsOfFinding(12));
+    assertEquals("within steps 1 to 8", stepsOfFinding(8));
+    windows(1, 1, 1, 0.8f, 1);
+    assertEquals("within steps 1 to 8", stepsOfFinding(20));
+  }
+
+  private String stepsOfFinding(int steps) {
+    String evidence =
+        new ProposalEvidence(rows, steps, new Inequality(false, false, false))
+            .about(rows.stream().filter(row -> row.worker() == 0).toList())
+            .getFirst()
+            .evidence();
+    return evidence.substring(evidence.indexOf("within"));
+  }
+
+  @Test
   void aMirroredGradientIsOpposed() {
     windows(2, 1, 1, -0.8f, 1);
     windows(8, 0.1f, 0.1f, 0, 1);

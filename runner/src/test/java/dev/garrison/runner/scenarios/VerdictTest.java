@@ -69,6 +69,15 @@ class VerdictTest {
   }
 
   @Test
+  void theReportsTitleNamesTheWholeChain() throws IOException {
+    Path dir = folder.resolve("run");
+    train(
+        "--dataset blobs --nb-workers 5 --f 1 --pre-aggregators clipping,threshold:1 winsorize --aggregator caf --lr 0.1 --max-step 1 --checkpoint-dir "
+            + dir);
+    assertInOrder(page(dir), "<h1>blobs: clipping + winsorize + caf, no attack</h1>");
+  }
+
+  @Test
   void aMedianThatErasesARareClassIsCalledUselessEverywhere() throws IOException {
     Path dir = folder.resolve("run");
     String command =
