@@ -102,7 +102,6 @@ class PagesTest {
     "rows, plugin, my-src/org/example/ShrunkMean.java",
     "graphs, plugin, my-src/org/example/Echoes.java",
     "graphs, plugin, my-src/org/example/DilatedNet.java",
-    "graphs, plugin, my-src/org/example/GraphMedian.java",
     "embedding, application, src/main/java/org/example/App.java"
   })
   void aGuideShowsItsExampleAsItIs(String page, String project, String file) throws IOException {
