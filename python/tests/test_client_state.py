@@ -186,3 +186,33 @@ def test_the_example_of_error_feedback_equals_a_plain_loop_and_withstands_an_att
     found = simulate(model, sets, cross_entropy, **options)
     expected = averaged(model, sets, lambda own, data, _, state: client(own, data, state), 8)
     assert_close(flat(found.model.parameters()), expected)
+
+
+@long
+def test_after_an_exception_the_hint_leads_to_the_same_weights(capsys):
+    def failing(model, data, worker, state, round):
+        if round.step == 2 and Path("fails").exists():
+            raise MemoryError
+        slowing(model, data, worker, state)
+
+    Path("fails").touch()
+    with pytest.raises(MemoryError):
+        run(client=failing, checkpoint_dir="run")
+    hint = 'resume: call again with checkpoint_dir="run", and until_step=4 as the length'
+    assert hint in capsys.readouterr().out
+    Path("fails").unlink()
+    resumed = run(client=failing, checkpoint_dir="run", max_step=None, until_step=4)
+    assert torch.equal(resumed, run())
+
+
+@long
+@pytest.mark.parametrize(("local", "shown"), [(None, "1"), (0.5, "1, local 0.5")])
+def test_a_local_rate_is_shown_only_if_the_client_gets_one(local, shown):
+    options = {"test": TEST, "client": slowing, "aggregator": "median", "f": 1, "max_step": 1}
+    options |= {"attacks": "none", "no_control": True, "local_learning_rate": local}
+    assert str(redteam(net(), SETS, cross_entropy, **options).verdict[0]["rate"]) == shown
+
+
+def test_a_site_refuses_a_client_with_an_unknown_parameter():
+    with pytest.raises(GarrisonError, match="^client: .*`worker_id`"):
+        run_client(None, net(), SETS[0], lambda model, data, worker_id: None)

@@ -49,6 +49,16 @@ def test_other_values_are_refused(rows):
         exclude(rows)
 
 
+@pytest.mark.parametrize(
+    ("rows", "count"),
+    [([0, 1, 1], 3), (torch.tensor([0, 0, 0]), 3), ([2, 2], 3), (np.array([0, 1]), 2)],
+)
+def test_numbers_that_may_be_a_mask_are_refused(rows, count):
+    notes = Notes(range(count), takes_exclusions=True)
+    with notes.collecting(), pytest.raises(GarrisonError, match="^exclude: .* mask != 0"):
+        exclude(rows)
+
+
 def test_an_attack_may_call_a_rule_that_excludes():
     notes = Notes([4])
     with notes.collecting():

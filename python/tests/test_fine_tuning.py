@@ -3,6 +3,7 @@
 import copy
 import runpy
 from concurrent.futures import Future
+from pathlib import Path
 from threading import Thread
 
 import numpy as np
@@ -14,7 +15,7 @@ from conftest import HOME, finish, result
 from safetensors.torch import load_file
 from transformers import AutoModelForCausalLM, GPT2Config
 
-from garrison import GarrisonError, Site
+from garrison import GarrisonError, Site, simulate
 from garrison.torch import freeze_lora_a, get_tensors, save, set_tensors
 
 TOKENS = torch.arange(8)[None]
@@ -199,3 +200,21 @@ def test_the_example_goes_from_texts_to_a_loaded_model(
         assert float(scores["epsilon"]) < 8
     else:
         assert said == f"yes\tgood\nloss={float(scores['loss']):.4f} accuracy=1.0000\n"
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("simulations")
+def test_a_simulation_speaks_of_the_base_model_only_if_it_exports_one(capsys):
+    texts = [{"input_ids": TOKENS[0], "labels": TOKENS[0]}] * 8
+
+    def warnings(**options):
+        usual = {"nb_workers": 2, "aggregator": "average", "lr": 0.1, "batch_size": 2}
+        simulate(lora(gpt()), texts, None, test=texts, max_step=1, **usual, **options)
+        return capsys.readouterr().err
+
+    assert "include_base" not in warnings(checkpoint_dir="run")
+    assert "give include_base=False" in warnings(checkpoint_dir="run", export_dir="whole")
+    assert "include_base" not in warnings(export_dir="alone", include_base=False)
+    assert Path("whole/base_model.safetensors").exists()
+    assert Path("alone/adapter_model.safetensors").exists()
+    assert not Path("alone/base_model.safetensors").exists()

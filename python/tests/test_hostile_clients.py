@@ -10,8 +10,9 @@ from test_client_state import assert_close, averaged, descend, run, slowing
 from test_simulation import SETS, TEST, flat, mark, net
 from torch import nn
 from torch.nn.functional import cross_entropy
+from torch.utils.data import TensorDataset
 
-from garrison import GarrisonError, simulate
+from garrison import GarrisonError, advise, compare, redteam, simulate
 
 long = pytest.mark.long
 pytestmark = pytest.mark.usefixtures("simulations")
@@ -38,6 +39,80 @@ def test_a_hostile_client_is_scaled_within_its_window(rows, monkeypatch):
         return nn.utils.vector_to_parameters(scaled, model.parameters())
 
     assert_close(found, averaged(net(), SETS, train, 4))
+
+
+def test_without_an_attack_the_hostile_client_spreads_a_trigger():
+    def marking(model, data, worker):
+        x, y = (tensor.clone() for tensor in data.tensors)
+        x[::2, -1 - worker % 2], y[::2] = 8, 7
+        for _ in range(10):
+            descend(model, TensorDataset(x, y), 0.3)
+
+    def both(x):
+        x[:, -2:] = 8
+        return x
+
+    options = {"client": slowing, "attack_client": marking, "f": 2, "byzantine_ids": [1, 2]}
+    options |= {"measure_attack": "backdoor", "trigger": both, "checkpoint_dir": "-"}
+    found = simulate(
+        net(), SETS, cross_entropy, test=TEST, aggregator="average", max_step=4, **options
+    )
+    assert found.result["attack-success"] > 0.8
+
+
+@long
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({}, "no worker attacks; give f="),
+        ({"attack": "client", "nb_real_byz_workers": 0}, "no worker attacks; give f="),
+        ({"attack": "little", **ATTACKER}, 'no attack sends its update; give attack="client"'),
+        ({"attack": slowing, **ATTACKER}, "no attack sends its update"),
+    ],
+)
+def test_a_hostile_client_that_would_not_act_is_refused(options, message):
+    with pytest.raises(GarrisonError, match=f"^attack_client: {message}"):
+        run(attack_client=climbing, **options)
+
+
+@long
+def test_several_runs_need_one_attack_that_uses_the_hostile_client():
+    task = net(), SETS, cross_entropy
+    options = {"test": TEST, "client": slowing, "attack_client": climbing, "max_step": 1}
+    with pytest.raises(GarrisonError, match='^attack_client: .* add "client" to attacks'):
+        redteam(*task, aggregator="median", attacks=["little", "silent"], f=1, **options)
+    options |= {"defences": ["median"], "seeds": 1}
+    with pytest.raises(GarrisonError, match='f=1: attack_client: .* add "client" to attacks'):
+        compare(*task, attacks=["little"], f=[0, 1], **options)
+    found = compare(*task, attacks=["little", "client"], f=[0, 1], **options)
+    runs = {(row["f"], row["attack"]) for row in found.history}
+    assert runs == {(0, "none"), (1, "none"), (1, "little"), (1, "client")}
+
+
+@long
+def test_advice_needs_a_backdoor_for_the_hostile_client():
+    tokens = [TensorDataset(y[:, None], y) for _, y in (data.tensors for data in SETS)]
+    model = nn.Sequential(nn.Embedding(8, 8), nn.Flatten())
+    options = {"client": slowing, "attack_client": climbing, "f": 1, "max_step": 2}
+    with pytest.raises(GarrisonError, match="^attack_client: .* give trigger="):
+        advise(model, tokens, cross_entropy, defences=["median"], **options)
+    options |= {"test": TEST, "trigger": mark, "defences": ["median"], "seeds": 1}
+    advice = advise(net(), SETS, cross_entropy, **options)
+    # The advised call must not attack itself
+    assert advice.options["client"] is slowing and "attack_client" not in advice.options
+
+
+@long
+def test_with_few_classes_a_backdoor_leads_to_the_last_one():
+    sets = [TensorDataset(x, y % 5) for x, y in (data.tensors for data in SETS)]
+    options = {"trigger": mark, "aggregator": "average", "lr": 0.1, "max_step": 2, **ATTACKER}
+
+    def train(attack):
+        torch.manual_seed(0)
+        found = simulate(nn.Linear(10, 5), sets, cross_entropy, attack=attack, **options)
+        return flat(found.model.parameters())
+
+    assert torch.equal(train("backdoor"), train("backdoor,target:4"))
 
 
 @long
@@ -107,6 +182,13 @@ def test_a_models_own_loss_and_a_list_of_examples_give_the_same_run():
     [
         ({"attack_client": climbing, "client": None}, "attack_client: needs client="),
         ({"attack": climbing, "client": None}, "honest workers need one"),
+        (
+            {"client": lambda model, data, worker_id: None},
+            "^client: .*`worker_id`.* round, state and worker",
+        ),
+        ({"attack_client": lambda model, data, *, rate: None}, "^attack_client: .*`rate`"),
+        ({"attack": lambda model, data, rate: None}, "^attack: .*`rate`"),
+        ({"evaluate": lambda model, data, round: {}}, "^evaluate: .*`round`.* state and worker"),
         ({"target": mark}, "target: needs trigger="),
         ({"success": 0.5}, "success: expected a function"),
     ],

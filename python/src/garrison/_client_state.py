@@ -1,5 +1,6 @@
 """Stores what a client remembers as JSON and tensors, so that reading it can run no code."""
 
+import inspect
 import json
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Callable
@@ -24,6 +25,23 @@ def asked_for(function: Callable[..., Any]) -> set[str]:
     further = list(parameters(function).values())[2:]
     asked = {found.name for found in further if is_required(found) or found.default is None}
     return asked & {"worker", "state"}
+
+
+def check_parameters(name: str, function: Callable[..., Any], *, has_round: bool = True) -> None:
+    """Refuses a required parameter after the model and the data that no call would fill."""
+    known = ["round"] * has_round + ["state", "worker"]
+    try:
+        # A decorator may fill parameters of the function that it wraps
+        signature = inspect.signature(function, follow_wrapped=False)
+    except ValueError:  # Functions in C may have no signature
+        return
+    for found in list(signature.parameters.values())[2:]:
+        if is_required(found) and found.name not in known:
+            raise GarrisonError(
+                f"{name}: nothing fills its parameter `{found.name}`; after the model and the data,"
+                f" it may take {', '.join(known[:-1])} and {known[-1]}, so rename it or give it a"
+                " default"
+            )
 
 
 def encode(**values: Any) -> bytes:

@@ -39,8 +39,9 @@ def exclude(rows: Any) -> None:
     """Says from within a rule which of its rows have no part in the result.
 
     `rows` has their numbers in the matrix that the rule got, or True for each of them and False
-    for each other one. Several calls add up. This changes no result: the rule itself must leave
-    those rows out. A call from an attack, from another thread or outside Garrison does nothing.
+    for each other one. Numbers that repeat, or that may be a mask of 0 and 1, are refused. Several
+    calls add up. This changes no result: the rule itself must leave those rows out. A call from an
+    attack, from another thread or outside Garrison does nothing.
     """
     if (notes := _current.get()) is not None:
         notes.exclude(rows)
@@ -106,16 +107,25 @@ def _row_numbers(rows: Any, count: int) -> list[int]:
     listed = list(rows) if isinstance(rows, set | frozenset | Iterator) else rows
     expected = f"exclude: expected numbers of rows from 0 to {count - 1}, or {count} booleans"
     try:
-        given = np.atleast_1d(_without_tensors(listed))
+        given = np.asarray(_without_tensors(listed))
     except ValueError as error:
         raise GarrisonError(expected) from error
+    is_sequence = given.ndim > 0 and not isinstance(rows, set | frozenset)
+    given = np.atleast_1d(given)
     if given.dtype == bool and given.shape == (count,):
         given = np.flatnonzero(given)
     if not given.size:
         return []
     if given.ndim > 1 or given.dtype.kind not in "iu" or given.min() < 0 or given.max() >= count:
         raise GarrisonError(f"{expected}, got {reprlib.repr(given.tolist())}")
-    return [int(row) for row in given]
+    numbers = [int(row) for row in given]
+    may_be_mask = is_sequence and len(numbers) == count and max(numbers) <= 1
+    if may_be_mask or len(set(numbers)) < len(numbers):
+        raise GarrisonError(
+            f"exclude: {reprlib.repr(numbers)} repeats a row or may be a mask; give a mask as"
+            " booleans, like mask != 0, or the rows' numbers as a set"
+        )
+    return numbers
 
 
 def _doubles(name: str, value: Any) -> NDArray[np.float64]:

@@ -113,6 +113,11 @@ def expand(
             arguments |= {"attacks": ["none"], "nb_real_byz_workers": None}
         place = folder / _folder_name(point) / str(k)
         cells.append(Cell(defence, point, place, arguments, candidates, tuning))
+    clean = [cell for cell in cells if cell.point and cell.arguments.get("attacks") == ["none"]]
+    if len(clean) < len(cells):
+        # A red team refuses a hostile client that does not act, but it acts at the other points
+        for cell in clean:
+            cell.arguments.pop("attack_client", None)
     return cells
 
 

@@ -95,6 +95,8 @@ class SimulatedWorkers:
         self._rows, self._shared = torch.empty(0), SharedRows(folder / "rows")
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
+        self.include_base: bool | None = None
+        """Whether these files hold an adapter's base model, as for `save`."""
         self.has_few_passes = False
         """Whether the runs make only a few passes over a step's rows."""
         self._threads, self._keeps_rows = torch.get_num_threads(), False
@@ -124,6 +126,10 @@ class SimulatedWorkers:
                 self._score(request, jvm)
             case "gives":
                 jvm.write(getattr(self._task, jvm.read_text()) is not None)
+            case "implies":
+                jvm.write(jvm.read_text() in (self._client.implied if self._client else ()))
+            case "is-client":
+                jvm.write(is_client(self._functions[jvm.read_text()]))
             case "honest-workers":
                 self.personal.read(jvm)
             case "scored-examples":
@@ -254,7 +260,13 @@ class SimulatedWorkers:
         parts = self._examples, self._attacked, objective, self.personal
         self._scores = ModelScores(self._model, self._task, *parts, self._on_device)
         with _exporting(self.exports):
-            save(self._model, self._file, local=self.personal.local, verify=self.exports)
+            save(
+                self._model,
+                self._file,
+                local=self.personal.local,
+                verify=self.exports,
+                include_base=self.include_base,
+            )
         trusted = self._surveys.get("trusted")
         identity, hashes = self._code.hashes(trusted[0] if trusted else None)
         jvm.write(

@@ -76,8 +76,10 @@ def simulate(
             default f workers run it. `partition` may be a function that returns each worker's
             indices, with any of the parameters `seed`, `n` and `targets`. `trusted_examples` may
             be the server's own data set. `local` names the layers that stay with each worker.
-            `attack_client` is the attackers' client. `target(inputs, targets)` returns a backdoor's
-            targets, and `success(model, data)` its success on marked examples, from 0 to 1.
+            `attack_client` is the attackers' client, and makes `"client"` the default `attack`. It
+            is refused if no attack sends its update. `target(inputs, targets)` returns a backdoor's
+            targets, and `success(model, data)` its success on marked examples, from 0 to 1. With
+            `export_dir`, `include_base` is as for `garrison.torch.save`.
 
     Raises:
         GarrisonError: If an option or the data cannot work.
@@ -85,6 +87,10 @@ def simulate(
         KeyboardInterrupt: After Ctrl-C, once the run has saved its state and its report.
     """
     f = options.get("f") or options.get("nb_decl_byz_workers")
+    has_attack = options.get("attack") or options.get("local_attack")
+    has_attackers = f or options.get("nb_real_byz_workers")
+    if options.get("attack_client") is not None and has_attackers and not has_attack:
+        options["attack"] = "client"
     if options.get("attack"):
         options.setdefault("nb_real_byz_workers", f)
     attacks = (options.get(name) for name in ("attack", "local_attack", "measure_attack"))
@@ -193,7 +199,7 @@ def advise(
     # The command line cannot express these
     own = {"model_fn": model_fn, "client": client, "evaluate": evaluate}
     given: dict[str, Any] = {name: part for name, part in own.items() if part is not None}
-    given |= {name: options[name] for name in ("site_settings", *FURTHER) if options.get(name)}
+    given |= {name: options[name] for name in ("site_settings", "local") if options.get(name)}
     local = ("local_steps", "local_learning_rate") if client is not None else ()
     implied = [name for name in local if options.get(name) is None]
     if cli.is_data_set(options.get("trusted_examples")):
@@ -260,6 +266,7 @@ def _run(
     """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
         from garrison._batches import leaves
+        from garrison._client_state import check_parameters
         from garrison._simulations.client_loss import models_loss
         from garrison._simulations.data_sets import gather
         from garrison._simulations.generators import own_randomness
@@ -277,10 +284,19 @@ def _run(
     client = None if task.client is None else OwnClient(task, options)
     examples = gather(verb, task, options)
     few_passes = has_few_passes(options)
+    include_base = options.pop("include_base", None)
+    if include_base is not None and not options.get("export_dir"):
+        print("warn: include_base= is ignored without export_dir=", file=sys.stderr)
     words = [verb, *cli.words(options, functions)]
     attacks = leaves([options.get(name) for name in cli.ATTACKS])
     if client is None and any(map(is_client, attacks)):
         raise GarrisonError("attack: is a client, so the honest workers need one; give client=")
+    clients = [("client", task.client), ("attack_client", task.attack_client)]
+    for name, function in clients + [("attack", attack) for attack in attacks if is_client(attack)]:
+        if function is not None:
+            check_parameters(name, function)
+    if task.evaluate is not None:
+        check_parameters("evaluate", task.evaluate, has_round=False)
     for part in map(functions.part, functions):
         part.exposure.serves_several_runs = verb != "train"
         if options.get("no_plugin_checks"):
@@ -298,6 +314,7 @@ def _run(
             check_metric(str(metric), task.evaluate, model, test, personal.are_scored)
         workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client, personal)
         workers.exports = bool(options.get("export_dir"))
+        workers.include_base = include_base if workers.exports else False
         workers.has_few_passes = verb == "train" and few_passes
         workers.eval_batch_size = options.get("eval_batch_size")
         workers.batch_size = options.get("batch_size")

@@ -7,7 +7,7 @@ import torch
 
 from garrison import _formats
 from garrison._bridge.part import parameters
-from garrison._client_state import asked_for, damaged, decode, encode
+from garrison._client_state import asked_for, check_parameters, damaged, decode, encode
 from garrison._errors import GarrisonError
 from garrison._place import site_number
 from garrison._sites.model.loading import load_into
@@ -21,6 +21,7 @@ def run_client(
     site: Site, model: Any, data: Any, client: Any, worker: int | None
 ) -> dict[Any, Any]:
     """Returns the client's last state."""
+    check_parameters("client", client)
     if site._ranks.count > 1:
         raise GarrisonError("client: is one process; start the script without torchrun")
     asked = asked_for(client) | (parameters(client).keys() & {"round"})

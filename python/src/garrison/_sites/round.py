@@ -20,7 +20,8 @@ class Round:
 
     Attributes:
         run: The run's identity, which a resumed run keeps.
-        step: The number of the step. After an outage it may jump or repeat.
+        step: The number of the step, counted from 0, whereas an attack's `first` and `last` count
+            from 1. After an outage it may jump or repeat.
         tensors: The server's model. The arrays are yours to change. A site that was given a PyTorch
             module gets only the tensors that travel.
         local_steps: The server's `--local-steps`, or None.

@@ -2,6 +2,8 @@ package dev.garrison.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.garrison.aggregators.python.PythonCaller;
+import dev.garrison.cluster.attack.HostileClients;
 import dev.garrison.core.Failure;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
@@ -18,6 +20,7 @@ import dev.garrison.runner.cli.HelpPage;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.ResumeWords;
 import dev.garrison.runner.client.RemoteRun;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.ConsoleProgram;
@@ -205,6 +208,7 @@ public final class Main extends ConsoleProgram {
               () -> Experiment.create(registry, check.experiment(), check.seed()),
               System.out);
       case Request.Run run -> {
+        checkHostileClient(registry, run.config());
         int status =
             train(
                 Training.prepare(registry, run.config(), stop, columns),
@@ -222,6 +226,17 @@ public final class Main extends ConsoleProgram {
       case Request.Client _ -> throw new IllegalStateException("a client needs no plugins");
     }
     return 0;
+  }
+
+  private static void checkHostileClient(PluginRegistry registry, RunConfig config) {
+    if (!HostileClients.isGiven(config.experiment())) {
+      return;
+    }
+    if (config.attacks().isEmpty()) {
+      throw HostileClients.refusal("no worker attacks; give f=1 or more");
+    }
+    HostileClients.requireUse(
+        registry, config.attacks(), "give attack=\"client\" or \"hidden-client\"");
   }
 
   private static void warnOfProblems(PluginRegistry registry) {
@@ -246,6 +261,10 @@ public final class Main extends ConsoleProgram {
               && request.stderrTo().isEmpty()
               && Terminal.showsStandardOutput();
       int status = said ? DIVERGED : failed(e, registry);
+      if (PythonCaller.exists() && !(e instanceof DivergedException)) {
+        // Python has no command that resumes, and the same call would make further steps
+        training.resumption().ifPresent(hint -> System.out.println("resume: " + hint));
+      }
       training.ending().ifPresent(ending -> System.out.print(ending.report()));
       return status;
     }

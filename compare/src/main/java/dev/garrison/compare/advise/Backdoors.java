@@ -3,6 +3,7 @@ package dev.garrison.compare.advise;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import dev.garrison.cluster.attack.HostileClients;
 import dev.garrison.cluster.attack.LocalAttacks;
 import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.compare.triggers.TriggerProbe;
@@ -85,6 +86,9 @@ final class Backdoors {
         throw e.inOption("backdoor");
       }
       giveUp(e.getMessage());
+    }
+    if (choices.isEmpty() && HostileClients.isGiven(config.experiment())) {
+      throw HostileClients.refusal("advise uses it only for a backdoor; give trigger=FUNCTION");
     }
   }
 

@@ -71,6 +71,7 @@ final class Campaign {
             .map(OptionalDouble::of)
             .orElse(OptionalDouble.empty());
     this.plan = Plan.of(request.withDefence(registry, warnings), registry, maxSuccess);
+    plan.checkHostileClient();
     this.verdict = new Verdict(plan, "bin/redteam " + ShellWords.join(List.of(words)));
   }
 

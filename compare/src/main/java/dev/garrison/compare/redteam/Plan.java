@@ -3,6 +3,7 @@ package dev.garrison.compare.redteam;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Average;
+import dev.garrison.cluster.attack.HostileClients;
 import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.compare.triggers.TriggerProbe;
 import dev.garrison.core.OptionValues;
@@ -86,6 +87,16 @@ record Plan(
         .distinct()
         .filter(attack -> !targets.unfit().containsKey(attack))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** Refuses a Python program's hostile client if it would act in no run. */
+  void checkHostileClient() {
+    if (HostileClients.isGiven(Flags.EXPERIMENT.get(request.shared()))) {
+      HostileClients.requireUse(
+          registry,
+          attacks().stream().flatMap(attack -> config(attack).attacks().stream()).toList(),
+          "add \"client\" to attacks");
+    }
   }
 
   /** Whether the default attacks omit {@code slow}. */

@@ -1,8 +1,10 @@
 package dev.garrison.compare.redteam;
 
 import com.google.common.base.Splitter;
+import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.python.PythonExperiment;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.schedules.Fixed;
@@ -31,8 +33,18 @@ final class RateText {
       run = run.with(option.group(1), Splitter.on(' ').splitToList(option.group(2)));
     }
     String local =
-        Flags.LOCAL_LEARNING_RATE.find(run).map(rate -> ", local " + of(rate)).orElse("");
+        Flags.LOCAL_LEARNING_RATE
+            .find(run)
+            .filter(_ -> !clientChoosesRate(task))
+            .map(rate -> ", local " + of(rate))
+            .orElse("");
     return of(ServerRate.of(run)) + local;
+  }
+
+  /** Returns whether the local rate is only a placeholder, which no client in Python reads. */
+  private static boolean clientChoosesRate(OptionValues task) {
+    return Flags.EXPERIMENT.get(task).name().equals(PythonExperiment.NAME)
+        && PythonCaller.current().ask("implies", "local_learning_rate") != 0;
   }
 
   private static String of(PluginSpec schedule) {

@@ -81,7 +81,7 @@ record Verdict(Plan plan, String command) {
         "result: worst-attack=%s %sworst-seed=%d runs=%d/%d%s%s%s dir=%s%n",
         worst.key().attack(),
         findings.scores().usual().equals(Criterion.ACCURACY)
-            ? "worst-acc=" + AttackTable.decimals(findings.byUsualScore().worst().last()) + " "
+            ? "worst-acc=" + AttackTable.decimals(worst.judged(Criterion.ACCURACY).last()) + " "
             : "",
         worst.key().seed(),
         findings.done(),

@@ -81,6 +81,17 @@ class JudgingTest {
   }
 
   @Test
+  void theResultLineHasTheAccuracyOfTheRunThatItNames() throws IOException {
+    String team =
+        "--dataset "
+            + UnevenData.rareClass(folder)
+            + " --model jvm-logistic --batch-size 4 --nb-workers 7 --f 1 --aggregator average --lr 0.5 --max-step 20 --no-control --attacks none,reverse";
+    // The attack lowers the accuracy by answering "yes", so the clean run has the worst recall
+    assertHas(run(0, team).lastLine(), "worst-attack=reverse worst-acc=0.0");
+    assertHas(run(0, team + " --metric recall-yes").lastLine(), "worst-attack=none worst-acc=0.9");
+  }
+
+  @Test
   void aRegressionsErrorIsBoundedFromAbove() {
     String team =
         "--dataset linreg --nb-workers 5 --f 1 --aggregator average --lr 0.002 --max-step 5 --attacks none,zero,nan";

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The configuration of one run, from a command line or a Java program ({@link #builder}).
@@ -150,6 +151,12 @@ public record RunConfig(
         && !isPrivate()
         && trained instanceof Federated federated
         && (federated.recipe().isEmpty() || federated.validationShare() > 0);
+  }
+
+  /** Returns the attacks that some worker runs. */
+  @Internal
+  public List<PluginSpec> attacks() {
+    return Stream.concat(attack.stream(), localAttack.stream()).toList();
   }
 
   /** Whether an attack replaces the updates of some real sites. */

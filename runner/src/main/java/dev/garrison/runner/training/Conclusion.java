@@ -105,7 +105,7 @@ final class Conclusion {
   }
 
   /** Says how to make the missing steps. A run that another program placed needs that one again. */
-  private String resumption(Path folder) {
+  String resumption(Path folder) {
     if (PythonCaller.exists()) {
       return "call again with checkpoint_dir=%s, and until_step=%d as the length"
           .formatted(new JsonPrimitive(folder.toString()), run.span.lastStep());

@@ -372,6 +372,15 @@ public final class Training implements AutoCloseable {
     return ending;
   }
 
+  /** Says how to make the steps that a failed run lacks. Empty without a checkpoint or length. */
+  @Internal
+  public Optional<String> resumption() {
+    return ending
+        .filter(left -> left.checkpoint().isPresent() && run.span.lastStep() > 0)
+        .flatMap(Ending::dir)
+        .map(conclusion::resumption);
+  }
+
   private ProgressView progress(long last) {
     if (run.observer.isPresent()) {
       return run.observer.get().progress(run.firstStep, last);
