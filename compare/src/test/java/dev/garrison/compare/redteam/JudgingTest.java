@@ -143,7 +143,7 @@ class JudgingTest {
         "silent</th><td>defence<",
         "mimic</th><td>clipped-average<",
         "--aggregator clipped-average,threshold:0.3");
-    assertEquals(7, Setting.read(folder).orElseThrow().format());
+    assertEquals(8, Setting.read(folder).orElseThrow().format());
     String control = scores("mimic,1,clipped-average,");
     assertHas(run(0, defended + " --no-control").out(), "\n  mimic +clipped-average ");
 
@@ -151,7 +151,7 @@ class JudgingTest {
     // The earlier table had a halted run, and so one more column
     assertEquals(control, scores("mimic,1,defence,") + ",");
     assertFalse(read("redteam-scores.csv").contains("clipped-average"));
-    assertEquals(7, Setting.read(folder).orElseThrow().format());
+    assertEquals(8, Setting.read(folder).orElseThrow().format());
   }
 
   /** Returns the rest of the line of scores that begins with these cells. */
