@@ -40,7 +40,8 @@ class AttackTrafficTest {
   }
 
   private static long crossings(String defence, String attack, int workers, int liars) {
-    String timed = StandardAttacks.timed(Stepper.REGISTRY, attack, () -> FIRST_STEPS + STEPS);
+    // A late attack then acts at every step, and has its patterns before the counting begins
+    String timed = StandardAttacks.timed(Stepper.REGISTRY, attack, () -> 1);
     String options =
         "--dataset digits --model mlp,hidden:2 --batch-size 8 --lr 0.1 %s --attack %s --nb-workers %d --f %d --nb-real-byz-workers %d"
             .formatted(

@@ -113,7 +113,7 @@ class ChosenTriggersTest {
     String attacks = table() + " --attacks none,zero";
     run(0, "resumed", attacks);
     assertTrue(run(0, "resumed", attacks + ",chosen-columns").err().contains("resuming"));
-    assertEquals(7, Setting.read(folder.resolve("resumed")).orElseThrow().format());
+    assertEquals(8, Setting.read(folder.resolve("resumed")).orElseThrow().format());
     run(0, "whole", attacks + ",chosen-columns");
     assertEquals(detail("whole", "chosen-columns"), detail("resumed", "chosen-columns"));
   }

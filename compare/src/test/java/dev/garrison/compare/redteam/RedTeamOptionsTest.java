@@ -98,6 +98,7 @@ class RedTeamOptionsTest {
                 --local-momentum 0.5 | --local-steps 3 --local-learning-rate fixed
                 --local-learning-rate-args initial-rate:1 | --local-steps 3 --local-learning-rate fixed
                 --participation 3
+                --sampled-attackers 1 | --participation 3
                 --buffer 6 | --trainer asynchronous
                 --max-staleness 6 | --trainer asynchronous
                 --staleness-power 1 | --trainer asynchronous
