@@ -271,7 +271,7 @@ def test_a_halt_is_reported_apart_from_the_worst_score():
 )
 def test_wrong_defences_are_refused_before_any_run(defences, message):
     with pytest.raises(GarrisonError, match=message):
-        compare(net(), SETS, cross_entropy, defences=defences)
+        compare(net(), SETS, cross_entropy, defences=defences, f=1)
 
 
 class Counting(Clipping):

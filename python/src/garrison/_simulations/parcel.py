@@ -147,6 +147,6 @@ def _unsendable(study: Study, file: Path) -> str:
     for name, value in _arguments(study):
         try:
             _save(value, file)
-        except Exception:  # noqa: BLE001 (each class refuses in its own way)
+        except Exception:  # noqa: BLE001, RUF100 (each class refuses in its own way)
             return name
     return "processes"

@@ -24,7 +24,7 @@ def main(file: str, descriptor: str) -> None:
             threading.Thread(target=_interrupt_at_end_of_input, daemon=True).start()
             teams = contexts.enter_context(closing(Teams(unpack(Path(file), contexts))))
             _serve(parent, teams)
-        except Exception as error:  # noqa: BLE001 (the parent raises it)
+        except Exception as error:  # noqa: BLE001, RUF100 (the parent raises it)
             with suppress(ConnectionError):
                 parent.send_bytes(_pickled(error))
         finally:
@@ -53,6 +53,6 @@ def _pickled(error: Exception) -> bytes:
     try:
         message: bytes = cloudpickle.dumps((None, error))
         pickle.loads(message)
-    except Exception:  # noqa: BLE001 (each class fails in its own way)
+    except Exception:  # noqa: BLE001, RUF100 (each class fails in its own way)
         return pickle.dumps((None, RuntimeError(trace)))
     return message

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The file into which {@code shared_rows.py} has a step's gradients written. Not thread-safe. */
+@SuppressWarnings("MustBeClosedChecker") // A mapping lasts until the next one, or the process ends
 final class SharedRows {
   private FloatBuffer values = FloatBuffer.allocate(0);
   private Path mapped = Path.of("");
