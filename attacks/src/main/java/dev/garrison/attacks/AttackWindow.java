@@ -60,7 +60,7 @@ public record AttackWindow(
     return isOpenAt(step)
         && switch (attack) {
           case AttackTarget targeted -> targeted.actsAt(step);
-          case LateAscent late -> late.window().isOpenAt(step);
+          case WaitingAttack waiting -> waiting.actsAt(step);
           default -> true;
         };
   }

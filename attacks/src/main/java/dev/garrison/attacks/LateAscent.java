@@ -4,6 +4,7 @@ import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.core.state.ForwardingStateful;
 import java.util.OptionalInt;
 
@@ -18,7 +19,7 @@ import java.util.OptionalInt;
 @Plugin(
     name = "late-ascent",
     summary = "waits until the last steps, and then opposes the honest gradients")
-public final class LateAscent implements RowAttack, ForwardingStateful {
+public final class LateAscent implements RowAttack, WaitingAttack, ForwardingStateful {
   private final AttackWindow window;
   private final Ascent ascent;
 
@@ -45,6 +46,12 @@ public final class LateAscent implements RowAttack, ForwardingStateful {
 
   AttackWindow window() {
     return window;
+  }
+
+  @Internal
+  @Override
+  public boolean actsAt(long step) {
+    return window.isOpenAt(step);
   }
 
   @Override

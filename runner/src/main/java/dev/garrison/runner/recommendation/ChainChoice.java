@@ -1,6 +1,6 @@
 package dev.garrison.runner.recommendation;
 
-import dev.garrison.aggregators.Winsorize;
+import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.OptionValues;
@@ -18,6 +18,9 @@ final class ChainChoice {
   private static final String TEMPERED_SUMS = ANCHORED + ",clamp:false,tempered:true";
   private static final String SCARCE_CLASS =
       "at most 2f workers hold one of the classes, which clamping would erase, so the rule does not clamp, and lets plain backdoors pass; a lower --f or more workers with that class avoid this";
+
+  /** A reference to the class would make a sweep repeat all its runs after an edit to it. */
+  private static final String WINSORIZE = "dev.garrison.aggregators.Winsorize";
 
   private ChainChoice() {}
 
@@ -76,7 +79,7 @@ final class ChainChoice {
   static OptionValues combine(OptionValues given, OptionValues chosen) {
     boolean replaces =
         chosen.all(Flags.AGGREGATOR.name()).equals(List.of(ANCHORED))
-            && loneStage(given).filter(stage -> stage.isOneOf(Winsorize.class)).isPresent();
+            && loneStage(given).filter(ChainChoice::namesWinsorize).isPresent();
     return (replaces ? given.without(Flags.names(Flags.PRE_AGGREGATORS)) : given).with(chosen);
   }
 
@@ -170,7 +173,17 @@ final class ChainChoice {
   }
 
   private static boolean isWinsorize(Choices run, PluginSpec stage) {
-    return run.registry.isOneOf(stage, Winsorize.class);
+    // A user's plugin may have taken the name
+    return namesWinsorize(stage)
+        && run.registry
+            .describe(PreAggregator.KIND, stage.name())
+            .type()
+            .getName()
+            .equals(WINSORIZE);
+  }
+
+  private static boolean namesWinsorize(PluginSpec stage) {
+    return stage.name().equals("winsorize") || stage.name().equals(WINSORIZE);
   }
 
   /** Among few honest workers, clamping is nearly a median, which other attacks can ruin. */

@@ -5,9 +5,10 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeRangeSet;
 import com.google.common.math.Stats;
+import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.attacks.AttackWindow;
-import dev.garrison.attacks.LateAscent;
+import dev.garrison.attacks.WaitingAttack;
 import dev.garrison.cluster.attack.LocalAttacks;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.ExampleAccess;
@@ -97,7 +98,8 @@ final class AttackTracker {
   private static LongPredicate stepsOf(
       TrainerParts parts, PluginSpec spec, Optional<AttackTarget> targeted) {
     AttackWindow shared = AttackWindow.of(parts.registry(), spec);
-    if (targeted.isEmpty() && !parts.registry().isOneOf(spec, LateAscent.class)) {
+    Class<?> type = parts.registry().describe(Attack.KIND, spec.name()).type();
+    if (targeted.isEmpty() && !WaitingAttack.class.isAssignableFrom(type)) {
       return shared::isOpenAt;
     }
     Object attack = targeted.isPresent() ? targeted.get() : parts.attack(Flags.ATTACK.name(), spec);
