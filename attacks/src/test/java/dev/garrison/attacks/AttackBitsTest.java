@@ -24,7 +24,7 @@ class AttackBitsTest {
   private static final int HOSTILE_STEP = 3;
 
   @ParameterizedTest
-  @Tag("gate")
+  @Tag("long")
   @CsvSource(
       delimiter = '|',
       textBlock =

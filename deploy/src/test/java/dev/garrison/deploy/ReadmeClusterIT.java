@@ -93,6 +93,7 @@ class ReadmeClusterIT {
     }
   }
 
+  @Tag("long")
   @Test
   void aStoppedDeploymentPrintsTheCommandThatResumesIt() throws Exception {
     int[] ports = FreePorts.take(2);

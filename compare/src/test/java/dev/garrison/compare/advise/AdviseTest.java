@@ -140,6 +140,7 @@ class AdviseTest {
     assertFalse(advice.out().contains("garrison train"), advice.out());
   }
 
+  @Tag("long")
   @Test
   void sitesGetWeightedDefencesAndTheirCosts(@TempDir Path folder) throws IOException {
     String out =

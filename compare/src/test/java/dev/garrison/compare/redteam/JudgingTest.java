@@ -126,6 +126,7 @@ class JudgingTest {
         "reverse: defence");
   }
 
+  @Tag("long")
   @Test
   void aDefenceThatClipsStandsBesideTheAverageBehindItsClipping() throws IOException {
     String team =

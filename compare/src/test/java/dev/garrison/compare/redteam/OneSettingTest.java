@@ -82,6 +82,7 @@ class OneSettingTest {
     return losses;
   }
 
+  @Tag("long")
   @Test
   void everyCommandMakesTheRedTeamsRuns() throws IOException {
     Map<String, Double> expected = redTeam("--attacks none,label-flip,nan");

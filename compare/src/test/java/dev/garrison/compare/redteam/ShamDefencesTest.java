@@ -102,6 +102,7 @@ class ShamDefencesTest {
         worst.chosen());
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"0, clipped-average", "0.25, median"})
   void aShamScoresLikeTheRuleBehindIt(double share, String rule) {

@@ -45,6 +45,7 @@ class VerdictTest {
   }
 
   /** The README's red team with generated images. Three standard sets take some seconds. */
+  @Tag("long")
   @Test
   void theVerdictOfTheStandardSetFitsAScreenAndHasNoWarning() throws IOException {
     Outcome outcome =
@@ -138,6 +139,7 @@ class VerdictTest {
         + UserSources.compile(folder.resolve("classes"), List.of(file));
   }
 
+  @Tag("long")
   @Test
   void anEditRunsTheWorstAttackFirstAndKeepsTheRivalsAndTheEarlierResults() throws IOException {
     // The user's attack is in the same folder as the rule
