@@ -44,10 +44,6 @@ public final class LateAscent implements RowAttack, WaitingAttack, ForwardingSta
     this.ascent = new Ascent(steering);
   }
 
-  AttackWindow window() {
-    return window;
-  }
-
   @Internal
   @Override
   public boolean actsAt(long step) {

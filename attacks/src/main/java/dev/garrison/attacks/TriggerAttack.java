@@ -65,4 +65,9 @@ abstract class TriggerAttack implements AttackTarget {
   public boolean actsAt(long step) {
     return window.isOpenAt(step);
   }
+
+  /** Returns the number 7, or the last one if there are fewer classes. */
+  static int eighthOrLastClass(InputEncoding data) {
+    return Math.min(7, data.shape().classes() - 1);
+  }
 }

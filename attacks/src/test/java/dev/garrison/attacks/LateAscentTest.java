@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class LateAscentTest extends SteeredAttackContract {
@@ -14,8 +15,10 @@ class LateAscentTest extends SteeredAttackContract {
 
   @Test
   void byDefaultItAttacksInTheLastTwentyOf150Steps() {
-    AttackWindow window = new LateAscent(150, OptionalInt.empty(), new Steering(1, false)).window();
-    assertEquals(131, window.first());
+    WaitingAttack attack = new LateAscent(150, OptionalInt.empty(), new Steering(1, false));
+    assertEquals(
+        LongStream.range(130, 150).boxed().toList(),
+        LongStream.range(0, 150).filter(attack::actsAt).boxed().toList());
   }
 
   @Test

@@ -53,7 +53,7 @@ class VerdictTest {
             "r",
             "--attacks standard --dataset digits --model jvm-logistic --aggregator multi-krum --nb-workers 7 --f 2 --lr 0.3 --max-step 5 --batch-size 8");
     List<String> lines = outcome.out().lines().toList();
-    // The 24 runs have a line each
+    // The 24 runs have a line each. Beside them stand 11 lines, and at most one footnote
     assertTrue(lines.size() <= 24 + 12, outcome.out());
     assertLinesMatch(
         List.of(
