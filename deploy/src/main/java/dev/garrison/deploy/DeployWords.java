@@ -13,6 +13,7 @@ import static dev.garrison.deploy.DeployOptions.SYNTAX;
 import static dev.garrison.deploy.DeployOptions.TRANSPORT;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.core.ClusterSource;
@@ -23,6 +24,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.runner.cli.CommandLineOptions;
@@ -61,13 +63,8 @@ final class DeployWords {
     if (namesCluster(words)) {
       return SYNTAX.parse(words);
     }
-    // A run may have any transport, and the nodes follow it
-    Set<String> own = Sets.difference(SYNTAX.names(), Set.of(TRANSPORT.name()));
-    Options all = SYNTAX.options();
-    CommandLineOptions.withLabel().getOptions().stream()
-        .filter(option -> !own.contains(option.getLongOpt()))
-        .forEach(all::addOption);
-    Arguments given = Arguments.parse(all, List.of("FILE..."), words);
+    Set<String> own = ownNames();
+    Arguments given = arguments(words);
     if (OptionSet.HELP.isGiven(given)) {
       return given;
     }
@@ -88,6 +85,20 @@ final class DeployWords {
     return withRoles(run.isEmpty() ? deployer : withRun(deployer, run));
   }
 
+  /** A run may have any transport, and the nodes follow it. */
+  private static Set<String> ownNames() {
+    return Sets.difference(SYNTAX.names(), Set.of(TRANSPORT.name()));
+  }
+
+  private static Arguments arguments(String... words) {
+    Set<String> own = ownNames();
+    Options all = SYNTAX.options();
+    CommandLineOptions.withLabel().getOptions().stream()
+        .filter(option -> !own.contains(option.getLongOpt()))
+        .forEach(all::addOption);
+    return Arguments.parse(all, List.of("FILE..."), words);
+  }
+
   private static OptionValues only(OptionValues options, Set<String> names) {
     return options.without(Sets.difference(options.given(), names));
   }
@@ -100,10 +111,17 @@ final class DeployWords {
     boolean expanded =
         error.option().filter(List.of(CLUSTER.name(), RUNNER.name())::contains).isPresent();
     UserException own = expanded && error.getCause() instanceof UserException cause ? cause : error;
-    boolean inFile = own.option().equals(Optional.of(ConfigFile.OPTION));
-    return inFile && !List.of(words).contains(HostFlags.CONFIG.toString())
-        ? own.renamed("RUN")
-        : TypedNames.in(own, words);
+    String config = HostFlags.CONFIG.toString();
+    boolean typedConfig = Stream.of(words).anyMatch(word -> word.contains(config));
+    if (typedConfig || !own.getMessage().startsWith(config)) {
+      return TypedNames.in(own, words);
+    }
+    if (own.option().equals(Optional.of(ConfigFile.OPTION))) {
+      String run = Iterables.get(arguments(words).operands(), 1, config);
+      return own.renamed(Escape.oneLine(run));
+    }
+    // The error of a file that cannot be read begins with its name
+    return own.getCause() instanceof UserException unread ? unread : own;
   }
 
   private static boolean namesCluster(String... words) {

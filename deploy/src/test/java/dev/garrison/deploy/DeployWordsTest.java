@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeployWordsTest {
   private static final String HERE =
@@ -143,6 +144,16 @@ class DeployWordsTest {
     String message = DeployWords.asTyped(refusal, words).getMessage();
     assertTrue(message.contains(expected) && !message.contains("--runner"), message);
     assertFalse(Files.exists(contacted));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mistyped.json", "none.json"})
+  void aMistakeInTheRunsFileBeginsWithItsName(String name) throws IOException {
+    Files.writeString(folder.resolve("mistyped.json"), "{\"nb-wokers\": 7}");
+    String[] words = words("~/cluster.json ~/" + name);
+    UserException refusal = assertThrows(UserException.class, () -> DeployWords.parse(words));
+    String message = DeployWords.asTyped(refusal, words).getMessage();
+    assertTrue(message.startsWith(folder.resolve(name) + ": "), message);
   }
 
   @Test
