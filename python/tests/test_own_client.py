@@ -3,6 +3,7 @@
 import copy
 import re
 import runpy
+import traceback
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -205,6 +206,7 @@ def test_a_comparison_checks_its_last_defence_before_the_first_run():
     with pytest.raises(GarrisonError, match='^defence "last": aggregator') as refusal:
         compare(net(), UNEQUAL, cross_entropy, test=TEST, defences=defences, f=1, max_step=2)
     assert "--" not in str(refusal.value) and not Path("comparison").exists()
+    assert "".join(traceback.format_exception(refusal.value)).count("GarrisonError:") == 1
 
 
 @long

@@ -47,7 +47,7 @@ class Stages:
         others = self._workers.map(Teams.refusal, [team for team in teams if team not in ends])
         for team, error in itertools.chain(sorted(errors.items()), others):
             if error is not None:
-                raise blamed(error, self._cells[team.cell]) from error
+                raise blamed(error, self._cells[team.cell]) from error.__cause__
 
     def tune(self) -> tuple[list[dict[str, Any]], list[Team]]:
         """Returns a row for each tried candidate, and each cell's team with its chosen one."""

@@ -109,7 +109,7 @@ class Teams:
                 with redirect_stdout(log), redirect_stderr(log):
                     yield
             except GarrisonError as error:
-                raise blamed(error, cell, team.candidate) from error
+                raise blamed(error, cell, team.candidate) from error.__cause__
             except Exception as error:
                 error.add_note(f"in the red team of {cell.name}, whose output is in {file}")
                 raise
