@@ -58,7 +58,7 @@ public final class SeedTables {
     return seeds >= ENOUGH_FOR_FLIPS
         ? Optional.empty()
         : Optional.of(
-            "with %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
-                .formatted(seeds));
+            "with under %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
+                .formatted(ENOUGH_FOR_FLIPS));
   }
 }
