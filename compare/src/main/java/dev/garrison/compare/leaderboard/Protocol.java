@@ -23,7 +23,7 @@ record Protocol(
   static final int VERSION = 2;
 
   /** The version of the standard attacks that every row has met, a user's own row too. */
-  static final int STANDARD = 6;
+  static final int STANDARD = 7;
 
   static final int WORKERS = 17;
 
