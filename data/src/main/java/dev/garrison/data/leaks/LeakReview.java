@@ -71,7 +71,7 @@ public final class LeakReview {
     if (is(Method.LATEST)) {
       times.forEach(time -> explained.add(time.name()));
     } else if (table.size() >= SerialCorrelation.LEAST_ROWS) {
-      checkTime(table, keys, times, hasKey, bySeries);
+      checkTime(table, keys, test, times, hasKey, bySeries);
     }
     if (!hasKey && !partsCopies) {
       GroupColumns.doubt(table)
@@ -103,6 +103,7 @@ public final class LeakReview {
   private void checkTime(
       RawTable table,
       ImmutableLongArray keys,
+      int[] test,
       List<TimeColumn> times,
       boolean hasKey,
       boolean bySeries) {
@@ -129,13 +130,19 @@ public final class LeakReview {
           "if the model is to predict later rows, test on the latest ones with split:latest"
               + column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""));
     } else if (!hasKey
-        && !is(Method.BLOCKS)
         && times.stream().noneMatch(column -> column.dates() || column.isSorted())
         && alongFile.get()) {
-      advise(
-          new TimeOrder(
-              Optional.empty(), "neighbouring rows have similar inputs and labels", false),
-          "if they form groups, give split-by their column, and otherwise say split:blocks, or if they are in time order, split:latest");
+      if (!is(Method.BLOCKS)) {
+        advise(
+            new TimeOrder(
+                Optional.empty(), "neighbouring rows have similar inputs and labels", false),
+            "if they form groups, give split-by their column, and otherwise say split:blocks, or if they are in time order, split:latest");
+      } else if (labels.acrossBlocks(test)) {
+        advise(
+            new TimeOrder(
+                Optional.empty(), "the test rows are like the training rows around them", false),
+            "if they form groups and new rows will come from others, give split-by their column, or if they are in time order, say split:latest");
+      }
     }
   }
 

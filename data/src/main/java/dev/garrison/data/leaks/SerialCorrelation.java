@@ -163,12 +163,31 @@ final class SerialCorrelation {
       return false;
     }
     StackedSeries stacked = StackedSeries.in(table, Optional.empty());
-    if (stacked.names().isEmpty()) {
-      return true;
+    return stacked.names().isEmpty() || withinSeries(stacked, 1);
+  }
+
+  /**
+   * Whether even the rows in the middle of the test blocks are like the nearest training rows. In a
+   * file that is sorted by class, that is what a model should learn.
+   *
+   * @param test the test rows, ascending
+   */
+  boolean acrossBlocks(int[] test) {
+    if (table.label().isCategory() && isSortedBy(table.label())) {
+      return false;
     }
+    long blocks =
+        1 + IntStream.range(1, test.length).filter(k -> test[k] > test[k - 1] + 1).count();
+    int halfBlock = Math.clamp(test.length / (2 * blocks), 1, RUN);
+    return withinSeries(StackedSeries.in(table, Optional.empty()), halfBlock);
+  }
+
+  /** Between the rows of one series that are so far apart. */
+  private boolean withinSeries(StackedSeries stacked, int lag) {
     double[] series = IntStream.of(rows).mapToDouble(stacked::startOf).toArray();
     List<double[]> centred = labels.stream().map(label -> Series.centred(label, series)).toList();
-    return areAlike(centred, IntStream.range(0, rows.length).toArray(), series, centred);
+    int[] order = Indices.sorted(IntStream.range(0, rows.length), k -> k % lag);
+    return areAlike(centred, order, series, centred);
   }
 
   /**

@@ -1,10 +1,13 @@
 package dev.garrison.data.tables;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.data.leaks.InventedTables;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvTable;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -21,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file's order is no time. */
 class FileOrderTest {
+  private static final String AROUND = "like the training rows around them";
+
   @TempDir Path folder;
   private final Random random = new Random(1);
 
@@ -54,6 +59,29 @@ class FileOrderTest {
     assertOnBothSides(table, 5, row -> row / 60);
     Tables.assertSays("blocks of rows from all over the file", table.notes());
     assertEquals(60, table.split().test().size());
+    assertFalse(String.join("\n", table.notes()).contains(AROUND), table.notes().toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"undated walks", "common trend", "bursts"})
+  void blocksThatAreShorterThanALabelLastsRaiseADoubt(String name) throws IOException {
+    Path file = InventedTables.named(name).write(folder);
+
+    Tables.assertSays(AROUND, Tables.read(file, "").notes());
+  }
+
+  @Test
+  void blocksThatAreLongerThanALabelLastsRaiseNone() {
+    double[] levels = random.doubles(400).toArray();
+    double[] sizes = random.doubles(400).toArray();
+    Path file =
+        Tables.write(
+            folder, "size,rent", 1600, k -> sizes[k / 4] + noise() / 9 + "," + levels[k / 4]);
+
+    String notes = String.join("\n", Tables.read(file, "").notes());
+
+    assertTrue(notes.contains("blocks of rows"), notes);
+    assertFalse(notes.contains(AROUND), notes);
   }
 
   @ParameterizedTest

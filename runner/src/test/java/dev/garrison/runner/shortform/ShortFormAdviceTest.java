@@ -45,15 +45,19 @@ class ShortFormAdviceTest {
   }
 
   private Outcome train(String options) {
+    Outcome outcome = attempt(options);
+    assertEquals(0, outcome.status(), outcome.err());
+    return outcome;
+  }
+
+  private Outcome attempt(String options) {
     List<String> words = new ArrayList<>(List.of(file.toString(), "--label", "y"));
     Stream.of(options.split(" ")).filter(word -> !word.isEmpty()).forEach(words::add);
     if (!words.contains("--checkpoint-dir")) {
       words.addAll(List.of("--checkpoint-dir", "-"));
     }
     words.add("--no-progress");
-    Outcome outcome = Runs.run(words);
-    assertEquals(0, outcome.status(), outcome.err());
-    return outcome;
+    return Runs.run(words);
   }
 
   /** What the pattern's group matches in the output. */
@@ -269,7 +273,14 @@ class ShortFormAdviceTest {
   @Tag("long")
   void anUnpredictableLabelScoresAsChanceOrHasItsCauseNamed(Invented table) throws IOException {
     write(table);
-    Outcome outcome = train("");
+    Outcome outcome = attempt("");
+    if (table.name().equals("specimens")) {
+      // Only the user knows whether new rows will have other tubes
+      assertEquals(2, outcome.status(), outcome.out());
+      assertTrue(outcome.err().contains(table.cause()), outcome.err());
+      return;
+    }
+    assertEquals(0, outcome.status(), outcome.err());
     boolean named = warningsOf(outcome, table.cause()) > 0;
     // An AUC of 0.8 is about two deviations above chance for the 16 persons of a test set
     boolean chance =
