@@ -12,6 +12,8 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
@@ -215,7 +217,10 @@ class PeersTest {
         node -> node != 3,
         "swap-timeout",
         "1");
-    assertEquals(8, RunFiles.vectors(folder.resolve("node0")).get("exchange/missed0")[3]);
+    CheckpointStore store = new CheckpointStore(folder.resolve("node0"), 3, 1);
+    try (Checkpoint last = store.latest().orElseThrow()) {
+      assertEquals(8, last.stateUnder("exchange").value("missed0", int[].class)[3]);
+    }
     // Node 2 is no neighbour of node 0
     List<String> totals = Files.readAllLines(folder.resolve("node0/workers.csv"));
     assertEquals(List.of("2,0,0,0,0,0,0,0", "3,0,0,20,0,0,0,0"), totals.subList(3, 5));
