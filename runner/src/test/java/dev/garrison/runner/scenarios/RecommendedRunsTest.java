@@ -88,7 +88,7 @@ class RecommendedRunsTest {
           --validation-share 0.1 | caf | balanced
           --pre-aggregators nnm --worker-momentum 0.5 | --worker-clip 1 | winsorize
           --lr fixed,initial-rate:0.3 | --worker-momentum 0.9 | polynomial
-          --local-steps 3 | --aggregator anchored,clamp:false,tempered:true --local-learning-rate 1 --learning-rate trapezoid, | momentum
+          --local-steps 3 | --aggregator anchored,clamp:false,tempered:true --local-learning-rate 1.7 --learning-rate trapezoid, | momentum
           --participation 4 | --worker-momentum 0.83 | warn
           --weights examples | trimmed-mean | winsorize
           --codec top-k,ratio:0.1 | no defence is known to be safe | pre-aggregators
