@@ -36,7 +36,7 @@ class LargeTableTest {
                 List.of(OwnJvm.VECTORS, "-Xmx512m"),
                 Main.class,
                 "--experiment",
-                "csv,label:odd,file:" + file,
+                "csv,label:odd,category:word,file:" + file,
                 "--aggregator",
                 "average",
                 "--nb-workers",
@@ -52,7 +52,7 @@ class LargeTableTest {
     String printed = new String(run.getInputStream().readAllBytes(), UTF_8);
     assertEquals(0, run.waitFor(), printed);
     assertTrue(printed.contains("159798 training and 40202 test rows; 900 inputs"), printed);
-    assertEquals(1, printed.lines().filter(line -> line.contains("like the key")).count(), printed);
+    assertFalse(printed.contains("like the key"), printed);
     // At this rate the bias swings from step to step, which leaves the order of the rows right
     assertTrue(printed.contains("auc=1.0000"), printed);
     assertFalse(printed.contains("overfits"), printed);
