@@ -150,6 +150,9 @@ class BadSuppliersTest {
       tree.add(keys, JsonParser.parseString("{'km': [200]}"));
     } else if (k >= HONEST && keys.equals("unit")) {
       tree.getAsJsonArray("columns").get(0).getAsJsonObject().addProperty(keys, "m");
+    } else if (k >= HONEST && keys.equals("totals") && tree.has("shards")) {
+      JsonObject shard = tree.getAsJsonArray("shards").get(0).getAsJsonObject();
+      shard.add(keys, JsonParser.parseString("[2, 3, 100000]"));
     } else if (k >= HONEST && !keys.isEmpty()) {
       spoil(tree, keys, false);
       assertNotEquals(JsonParser.parseString(json), tree);
@@ -327,7 +330,8 @@ class BadSuppliersTest {
                               "join %s%s.invite --home %1$s%2$s --data csv,file:@%2$s.csv --proxy none"
                                   .formatted(own, k)))))
               .toList();
-      boolean propose = !fields.matches("Joined.spent|Answered.(sent|step)");
+      // A site that keeps answering for another worker is cut off
+      boolean propose = !fields.matches("Joined.spent|Answered.(sent|step|worker)");
 
       Outcome run =
           train(
