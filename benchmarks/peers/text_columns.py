@@ -24,7 +24,7 @@ from sklearn.feature_extraction.text import HashingVectorizer
 from sklearn.linear_model import LogisticRegression
 train, test = map(pd.read_csv, sys.argv[1:])
 hashed = HashingVectorizer(n_features=4096, alternate_sign=False).transform
-model = LogisticRegression(C=20, max_iter=1000).fit(hashed(train.text), train.category)
+model = LogisticRegression(alpha=1 / 20, max_iter=1000).fit(hashed(train.text), train.category)
 print(f"acc={model.score(hashed(test.text), test.category)}")
 """
 FIGURES = ("accuracy", "seconds", "processor seconds", "MB")

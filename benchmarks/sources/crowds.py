@@ -66,7 +66,7 @@ def fit(x: Any, targets: Any, inverse_penalty: float) -> Callable[[Any], Any]:
         ridge = Ridge(alpha=1 / inverse_penalty).fit(x, targets)
         return lambda rows: ridge.predict(rows)
     items, classes = targets.nonzero()
-    model = LogisticRegression(C=inverse_penalty, tol=1e-3, max_iter=300)
+    model = LogisticRegression(alpha=1 / inverse_penalty, tol=1e-3, max_iter=300)
     model.fit(x[items], classes, sample_weight=targets[items, classes])
 
     def probabilities(rows: Any) -> Any:
