@@ -168,6 +168,18 @@ class PaperOutputTest {
   }
 
   @Test
+  @NeedsFonts
+  void aCaptionNamesNoBandIfThereIsOnlyOneSeed() throws IOException {
+    entries.removeIf(entry -> entry.seed() > 0);
+    new SweepFile("", List.of(), "", "", List.of("aggregator", "attack"), entries)
+        .write(root.resolve("grid"), new GridOrigin(null, null));
+    String caption =
+        query("--metric note:trust --width 3.5in --figure curves --out %s/f".formatted(root)).err();
+    assertTrue(caption.contains("Line: a single seed."), caption);
+    assertFalse(caption.contains("Band"), caption);
+  }
+
+  @Test
   void cellsWithoutANoteAreLeftOutUnlessARunIsMissing() throws IOException {
     for (int seed = 0; seed < 3; seed++) {
       Files.delete(root.resolve("store/anone" + seed + "/plugin-notes.csv"));

@@ -185,6 +185,9 @@ final class Charts {
   }
 
   static String bands(Answer answer) {
+    if (answer.lines().stream().allMatch(line -> line.cell().counted().size() < 2)) {
+      return "Line: a single seed.";
+    }
     return "Line: mean over the seeds. Band: " + answer.style().spreadName() + ".";
   }
 
