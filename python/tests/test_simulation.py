@@ -122,9 +122,11 @@ def test_gives_the_bits_of_real_sites_with_statistics_and_frozen_and_tied_weight
     def site(invitation, batches):
         own = copy.deepcopy(model)
         optimizer = torch.optim.SGD(own.parameters(), 0.125)
+        # The simulation probes the model with a batch before it trains on ten
+        trained_on = batches[-10:]
         for round in Site(*invitation, own, max_wait=60):
             set_tensors(own, round.tensors)
-            for x, y in batches[2 * round.step :][:2]:
+            for x, y in trained_on[2 * round.step :][:2]:
                 optimizer.zero_grad()
                 cross_entropy(own(x), y).backward()
                 optimizer.step()
