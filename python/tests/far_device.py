@@ -6,7 +6,13 @@ from torch.utils._pytree import tree_leaves, tree_map_only
 
 FAR, CPU = torch.device("meta"), torch.device("cpu")
 aten = torch.ops.aten
-CROSSING = aten.copy_.default, aten._to_copy.default, aten.index.Tensor, aten.index_put_.default
+CROSSING = (
+    aten.copy_.default,
+    aten._to_copy.default,
+    aten.index.Tensor,
+    aten.index_put_.default,
+    aten.new_empty.default,
+)
 
 
 class FarTensor(torch.Tensor):
