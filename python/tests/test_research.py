@@ -178,8 +178,12 @@ def test_each_seed_draws_one_partition_of_the_whole_data_set():
         no_control=True,
     )
     first, second = drawn.values()
-    assert first != second and batches
-    assert all(any(batch <= shard for shard in first + second) for batch in batches)
+    assert first != second
+    is_in_a_shard = [any(batch <= shard for shard in first + second) for batch in batches]
+    # Before the first run, the model is probed with batches from the whole data set
+    from_first_run = is_in_a_shard[is_in_a_shard.index(True) :]
+    runs, steps, honest = 4, 2, 3
+    assert all(from_first_run) and len(from_first_run) >= runs * steps * honest
 
 
 def sorted_shards(n, targets):
