@@ -7,6 +7,7 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.process.EndSignals;
+import dev.garrison.runner.process.Halt;
 import dev.garrison.runner.trainers.StopSignal;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -37,8 +38,7 @@ public final class TrialProcess extends ConsoleProgram {
     // A terminal or a batch system signals all processes, and the starter decides what to do
     EndSignals.handle(status -> {});
     EndSignals.ignoreWarnings();
-    // While TensorFlow's threads work, only a halt ends the process safely
-    Runnable halt = () -> Runtime.getRuntime().halt(0);
+    Runnable halt = () -> Halt.now(0);
     int status =
         Program.run(() -> {
           Iterator<Path> lists;
@@ -54,6 +54,6 @@ public final class TrialProcess extends ConsoleProgram {
           worker.apply(new StopSignal()).work(lists, Integer.MAX_VALUE);
           return 0;
         });
-    Runtime.getRuntime().halt(status);
+    Halt.now(status);
   }
 }

@@ -8,6 +8,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.Enrolment;
 import dev.garrison.core.process.Daemons;
 import dev.garrison.runner.process.EndSignals;
+import dev.garrison.runner.process.Halt;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -37,7 +38,7 @@ final class Deployer {
         "end of the node",
         () -> {
           Uninterruptibles.sleepUninterruptibly(time);
-          Runtime.getRuntime().halt(FAILED);
+          Halt.now(FAILED);
         });
   }
 

@@ -23,7 +23,7 @@ public final class EndOfInput {
    * @param atEnd called once, when the input ends
    */
   public static void watch(Runnable atEnd) {
-    watch(System.in, atEnd, PATIENCE, () -> Runtime.getRuntime().halt(FAILED));
+    watch(System.in, atEnd, PATIENCE, () -> Halt.now(FAILED));
   }
 
   static void watch(InputStream in, Runnable atEnd, Duration patience, Runnable halt) {

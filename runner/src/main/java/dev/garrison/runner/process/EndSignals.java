@@ -40,7 +40,7 @@ public final class EndSignals {
    *     request; on any thread
    */
   public static void handle(IntConsumer wish) {
-    EndSignals signals = new EndSignals(wish, System::nanoTime, Runtime.getRuntime()::halt);
+    EndSignals signals = new EndSignals(wish, System::nanoTime, Halt::now);
     // Not imported: Javadoc would warn of the import, and cannot be told not to
     for (String name : List.of("INT", "TERM", "HUP")) {
       sun.misc.Signal.handle(

@@ -5,6 +5,7 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Json;
 import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
+import dev.garrison.runner.process.Halt;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.sites.member.HomeModels;
 import java.io.IOException;
@@ -23,7 +24,7 @@ public final class Voter extends ConsoleProgram {
    * the results.
    */
   public static void main(String[] words) {
-    EndOfInput.watch(() -> Runtime.getRuntime().halt(Failure.STATUS));
+    EndOfInput.watch(() -> Halt.now(Failure.STATUS));
     System.exit(
         Program.<RuntimeException>run(() -> {
           vote(
