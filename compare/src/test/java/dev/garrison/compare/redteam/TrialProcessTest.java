@@ -14,10 +14,10 @@ class TrialProcessTest {
   static final class Busy {
     private Busy() {}
 
-    public static void main(String[] words) throws Throwable {
+    public static void main(String[] args) throws Throwable {
       ExitHandler.install();
       TrialProcess.work(
-          words,
+          args,
           "a test",
           _ -> {
             while (true) {

@@ -11,7 +11,7 @@ public final class Halt {
 
   /**
    * Ends this process at once. {@link Runtime#halt} would first run TensorFlow's destructors, under
-   * which its working threads crash. Any thread.
+   * which its working threads crash. Thread-safe.
    */
   @SuppressWarnings("restricted")
   public static void now(int status) {
