@@ -4,7 +4,7 @@
 
   <groupId>dev.garrison</groupId>
   <artifactId>garrison</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0</version>
   <packaging>pom</packaging>
   <name>Garrison</name>
   <description>Byzantine-resilient distributed training of TensorFlow models on the JVM</description>

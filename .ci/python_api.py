@@ -5,8 +5,8 @@ from typing import Any
 
 import griffe
 
-# Each has its step in docs/upgrading.md.
-CHANGED_DEFAULTS = {("garrison.leaderboard", "benchmark")}
+# A function and its parameter. Each has its step in the changelog.
+CHANGED_DEFAULTS: set[tuple[str, str]] = set()
 
 
 def load(folder: str) -> Any:

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.garrison</groupId>
     <artifactId>garrison</artifactId>
-    <version>0.10.0</version>
+    <version>0.11.0</version>
   </parent>
 
   <artifactId>garrison-spark</artifactId>

@@ -7,7 +7,7 @@
   <version>1</version>
 
   <properties>
-    <garrison.version>0.10.0</garrison.version>
+    <garrison.version>0.11.0</garrison.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

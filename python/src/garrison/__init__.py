@@ -22,7 +22,7 @@ from garrison._simulations.reports import Advice, PersonalModel, RedTeam, Simula
 from garrison._simulations.simulation import advise, redteam, simulate
 from garrison._vote import Vote, vote
 
-__version__ = "0.10.0"
+__version__ = "0.11.0"
 
 __all__ = [
     "AdversaryView",
