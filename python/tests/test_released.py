@@ -37,7 +37,7 @@ def test_a_resumed_site_keeps_looking_ahead(federation, tmp_path):
     np.testing.assert_allclose(site.tensors["w"], 6 + 7, rtol=1e-6)
 
 
-@pytest.mark.parametrize("release", ["14c95fac", "7db08ac4"])
+@pytest.mark.parametrize("release", ["14c95fac", "7db08ac4", "1c6281ef"])
 def test_a_released_run_of_tensors_resumes_with_its_momentum(release, federation, tmp_path):
     """The stored run has made two steps, with the same changes as here."""
     shutil.copytree(RELEASES / release / "tensors", tmp_path, dirs_exist_ok=True)
@@ -62,9 +62,10 @@ def test_pickled_rules_and_attacks_go_on_as_under_their_release(file):
         one = pickle.loads(pickled)
         restored = one.state_dict()
         assert one(np.array(rows)).tolist() == expected
-        if any(name.startswith("learnt/") for name in state["memory"]):
+        names = {*state["memory"], *state.get("values", ())}
+        if any(name.startswith("learnt/") for name in names):
             # What a search has learnt saves it trials, and need not change its result
-            assert {*restored["memory"], *restored["values"]} == set(state["memory"])
+            assert {*restored["memory"], *restored["values"]} == names
             assert restored["memory"].items() <= state["memory"].items()
             after = one.state_dict()
             assert any(restored[part] != after[part] for part in ("memory", "values"))

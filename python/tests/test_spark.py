@@ -84,8 +84,9 @@ def test_a_pipeline_learns_despite_a_liar_and_names_it(pipeline, new):
     assert not any("missing cells" in warning for warning in model.warnings)
 
 
-def test_a_model_of_0_9_0_predicts_as_it_did(spark):
-    stored = HOME / "python/tests/releases/7db08ac4/spark-model"
+@pytest.mark.parametrize("release", ["7db08ac4", "1c6281ef"])
+def test_a_released_model_predicts_as_it_did(release, spark):
+    stored = HOME / "python/tests/releases" / release / "spark-model"
     labels, shares = zip(*json.loads(stored.with_suffix(".predicted").read_text()), strict=True)
     model = GarrisonModel.load(str(stored))
     rows = model.transform(spark.sql(STORED_ROWS.format(400, 420))).collect()

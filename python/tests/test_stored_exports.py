@@ -1,4 +1,4 @@
-"""An export of 0.6.0 loads, and its record still tells its own files from the user's."""
+"""A release's export loads, and its record still tells its own files from the user's."""
 
 import shutil
 from pathlib import Path
@@ -10,7 +10,7 @@ from tiny_models import SIZES, WORDS
 
 from garrison.torch import export
 
-STORED = Path(__file__).parent / "releases/93f77dac/export"
+RELEASES = Path(__file__).parent / "releases"
 
 
 def tokenizer(word):
@@ -30,10 +30,10 @@ def tokens():
     return T.AutoTokenizer.from_pretrained("export").tokenize("tea coffee milk")
 
 
-@pytest.fixture(autouse=True)
-def stored_export(tmp_path, monkeypatch):
+@pytest.fixture(autouse=True, params=["93f77dac", "1c6281ef"])
+def stored_export(request, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    shutil.copytree(STORED, "export")
+    shutil.copytree(RELEASES / request.param / "export", "export")
 
 
 def test_it_loads_with_its_labels_and_tokenizer():

@@ -60,9 +60,10 @@ def test_a_restart_changes_nothing(script, join, rounds):
     torch.testing.assert_close(second.net.state_dict(), whole.net.state_dict(), atol=0, rtol=0)
 
 
-def test_the_progress_of_release_0_4_0_is_taken_up(script, join, server):
+@pytest.mark.parametrize("release", ["49a17966", "1c6281ef"])
+def test_the_progress_of_a_release_is_taken_up(release, script, join, server):
     join(whole := script(adam=True), [{"run": "b" * 32}, *range(10), "final"])
-    for file in HOME.glob("python/tests/releases/49a17966/*-progress.pt"):
+    for file in HOME.glob(f"python/tests/releases/{release}/*-progress.pt"):
         shutil.copyfile(file, server.home / file.name)
     join(rest := script(adam=True), [{}, *range(4, 10), "final"])
     # Four rounds were two epochs of 43 rows, and four steps of 8

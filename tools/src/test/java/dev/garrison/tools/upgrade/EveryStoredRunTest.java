@@ -112,6 +112,28 @@ class EveryStoredRunTest {
         assertTrue(bundle.metaGraphDef().containsSignatureDef("raw"));
       }
     }
+    assertPredictions(name, output);
+  }
+
+  @Test
+  @Tag("gate")
+  void anExportWithDigestsPredictsAsItsRunDidAndIsRefusedOnceEdited() throws IOException {
+    StoredFolder export = StoredFolder.copy("1c6281ef/export", folder);
+    String name = "1c6281ef/guessed-placeholder";
+    Path output = folder.resolve("predicted.csv");
+    run(0, Predict.class, export.dir(), "--input", input(name), "--output", output);
+    assertPredictions(name, output);
+    assertEquals(contents(export.original()), contents(export.dir()));
+
+    Path schema = export.dir().resolve("schema.json");
+    Files.writeString(schema, Files.readString(schema).replace("\"mean\": 7.", "\"mean\": 8."));
+    Path other = folder.resolve("other.csv");
+    String said =
+        run(2, Predict.class, export.dir(), "--input", input(name), "--output", other).err();
+    assertTrue(said.contains("schema.json: is damaged or was edited"), said);
+  }
+
+  private static void assertPredictions(String name, Path output) throws IOException {
     Splitter cells = Splitter.onPattern("[,\n]");
     List<String> then = cells.splitToList(Files.readString(RELEASES.resolve(name + ".predicted")));
     List<String> now = cells.splitToList(Files.readString(output));

@@ -42,7 +42,8 @@ class StoredResultsTest {
         "93f77dac/redteam",
         "1f7925a8/redteam",
         "14c95fac/redteam",
-        "7db08ac4/redteam"
+        "7db08ac4/redteam",
+        "1c6281ef/redteam"
       })
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
@@ -116,7 +117,8 @@ class StoredResultsTest {
         "b80da6d9/sweeps",
         "49a17966/sweeps",
         "14c95fac/sweeps",
-        "7db08ac4/sweeps"
+        "7db08ac4/sweeps",
+        "1c6281ef/sweeps"
       })
   void aSweepIsQueriedAsItIs(String name) throws IOException {
     StoredFolder sweeps = StoredFolder.copy(name, folder);
@@ -160,6 +162,7 @@ class StoredResultsTest {
         "b80da6d9/merged.json",
         "93f77dac/merged.json",
         "7db08ac4/merged.json",
+        "1c6281ef/merged.json",
         "93f77dac/schema.json",
         "1f7925a8/schema.json"
       })
