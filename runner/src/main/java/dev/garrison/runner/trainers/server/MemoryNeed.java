@@ -28,8 +28,8 @@ import java.util.OptionalLong;
 /**
  * The memory that a run needs on this machine in bytes, estimated before the first step.
  *
- * @param rows Java heap for n proposals with their running averages, the aggregate, the workers'
- *     momenta, and what the defence keeps of the first step's workers: certain
+ * @param rows Java heap for a step's proposals with their running averages, the aggregate, all
+ *     workers' momenta, and what the defence keeps of the first step's workers: certain
  * @param batches Java heap for the training batches: certain
  * @param others Java heap for evaluation batches, pre-aggregators, checkpoints and the server's
  *     vectors
@@ -138,6 +138,8 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     // Packed signs: two bits for each coordinate
     long row = codec.packsSigns() ? vector / 16 : vector;
     long computing = settings.count() - settings.silent().size();
+    // An asynchronous server asks all workers at once
+    long asked = config.arrivals().isPresent() ? settings.count() : config.rounds().participants();
     boolean remote = lanes == 0;
     boolean saving = config.checkpoint().isEnabled();
     // The state of remote workers comes here only for checkpoints
@@ -154,7 +156,10 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
             + (!remote || saving ? ofAttacks * vector : 0);
     long averages = (long) Float.BYTES * replica.stateSize();
     // A remote worker's last momentum and averages stay while its next ones arrive
-    long ofWorkers = (remote ? 2 : 1) * (momenta + computing * averages);
+    long ofWorkers =
+        momenta
+            + Math.min(computing, asked) * averages
+            + (remote ? momenta + computing * averages : 0);
     long batch = lanes * experiment.batchSize() * example;
     // A worker's own copy of the parameters, in the heap and as a tensor
     long local = config.rounds().localSteps() > 0 ? lanes * vector : 0;
@@ -168,7 +173,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
             : (int) Math.min(computing, config.rounds().participants());
     long firstHistory = (keptVectors(defence, heard) - keptVectors(defence, 0)) * vector;
     return new MemoryNeed(
-        settings.count() * row + vector + ofWorkers + 2 * averages + firstHistory,
+        asked * row + vector + ofWorkers + 2 * averages + firstHistory,
         Float.BYTES * batch,
         Float.BYTES * evaluation
             // A checkpoint keeps the momenta while the workers compute the next ones
@@ -178,7 +183,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
             + (saving ? 2 : 1) * history
             - firstHistory
             + SERVER_AVERAGES * averages
-            + (config.preAggregators().size() - fused) * settings.count() * vector
+            + (config.preAggregators().size() - fused) * asked * vector
             + local
             + (experiment.model() instanceof Graphless ? 1 : SERVER_VECTORS) * vector,
         // The parameters before and after a step, and for each lane the gradient in pieces and
@@ -268,7 +273,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     String smaller =
         batches > rows
             ? "lower batch-size (--experiment-args)"
-            : "lower --nb-workers or take a smaller model (--experiment-args model:…)";
+            : "lower --nb-workers or --participation, or take a smaller model (--experiment-args model:…)";
     return wanted + tensors + PROGRAM > machine
         ? smaller + "; this machine has too little memory free (" + gib(machine) + ")"
         : "allow more with GARRISON_JAVA_OPTS=-Xmx%dm, or %s"
