@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 
 import torch
-from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
 from garrison._exports import companions
@@ -81,7 +80,7 @@ def _rehearse(export: Export, travelling: set[str]) -> None:
     try:
         with tempfile.TemporaryDirectory() as folder:
             export.write_verified(Path(folder), values)
-    except (LoadFailed, OSError, SafetensorError) as error:
+    except (LoadFailed, OSError) as error:
         LOG.warning(
             "the server's export is not verified, since a trial of from_pretrained failed (%s);"
             " garrison.torch.set_tensors can load its model.safetensors",

@@ -5,8 +5,6 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from safetensors import SafetensorError
-
 from garrison._errors import GarrisonError
 from garrison._exports.companions import processors_of, write
 from garrison._exports.existing_files import LABELS, ExistingFiles, is_export
@@ -40,7 +38,7 @@ def write_export(
                 export.write_verified(Path(draft), export.tensors)
             except (GarrisonError, LoadFailed) as error:
                 raise GarrisonError(f"the model cannot be exported: {error}; {remedy}") from error
-            except SafetensorError as error:
+            except OSError as error:
                 raise GarrisonError(f"{folder}: cannot be written: {error}") from None
             if not export.is_adapter and (folder / "adapter_config.json").exists():
                 raise GarrisonError(f"{folder}: has an adapter, which would load too; name another")

@@ -11,17 +11,18 @@ from pathlib import Path
 from typing import Any
 
 import torch
-from safetensors.numpy import save_file
 
 from garrison._errors import GarrisonError, check_optional_bool
 from garrison._exports import companions, loaders
 from garrison._exports.behaviour import Behaviour
 from garrison._exports.existing_files import ExistingFiles
 from garrison._header import sort_header
-from garrison._sites.model.description import arrays_of, inner_model, state_of
+from garrison._pieces import pieces
+from garrison._sites.model.description import inner_model, state_of
 from garrison._sites.model.hugging_face import adapter_names, is_peft, is_replaced, is_transformers
 from garrison._sites.model.labels import Labels
 from garrison._sites.model.names import listed, unwrapped
+from garrison._sites.model.tensor_file import stored_type, write_tensors
 
 LOG = logging.getLogger("garrison")
 BASE = "base_model.safetensors"
@@ -196,9 +197,10 @@ class Export:
         return loaders.load_adapter(self._model, base, folder)
 
     def _write(self, file: Path, values: Mapping[str, Any], names: Mapping[str, str]) -> None:
-        arrays = arrays_of(values, names.values())
+        tensors = {key: values[name] for key, name in names.items()}
+        types = {key: stored_type(tensor) for key, tensor in tensors.items()}
         metadata = {"format": "pt", **(self._existing.metadata() if self._existing else {})}
-        save_file({key: arrays[name] for key, name in names.items()}, file, metadata)
+        write_tensors(file, tensors, types, metadata)
         if len(metadata) > 1:
             sort_header(file)
         texts = {name: text.encode() for name, text in self.files.items()}
@@ -218,8 +220,11 @@ def _is_same(own: Any, loaded: Any) -> bool:
     """In the precision of both models and of the file."""
     if loaded is None or loaded.shape != own.shape:
         return False
-    a, b = (t.detach().cpu().to(loaded.dtype).to(own.dtype).float() for t in (own, loaded))
-    return bool(torch.equal(a, b) or torch.allclose(a, b, rtol=0, atol=0, equal_nan=True))
+    for pair in zip(pieces(own), pieces(loaded), strict=True):
+        a, b = (piece.to(loaded.dtype).to(own.dtype).float() for piece in pair)
+        if not (torch.equal(a, b) or torch.allclose(a, b, rtol=0, atol=0, equal_nan=True)):
+            return False
+    return True
 
 
 def _assign(loaded: Any, tensors: Mapping[str, Any]) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 
 import torch
 
-from garrison._simulations.data_hash import bytes_of
+from garrison._simulations.data_hash import add_to
 
 
 def code_hash(parts: Iterable[Any]) -> str:
@@ -18,7 +18,7 @@ def code_hash(parts: Iterable[Any]) -> str:
     digest = hashlib.sha256()
     for part in parts:
         for fact in _facts(part):
-            digest.update(bytes_of(fact))
+            add_to(digest, fact)
     return digest.hexdigest()
 
 

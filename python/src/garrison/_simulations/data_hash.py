@@ -10,6 +10,7 @@ import numpy as np
 import torch
 
 from garrison._batches import leaves
+from garrison._pieces import byte_pieces
 
 
 class DataHash:
@@ -28,14 +29,14 @@ class DataHash:
     def add(self, batch: Any) -> None:
         for leaf in leaves(batch):
             if isinstance(leaf, torch.Tensor | str | int | float | None):
-                self._whole.update(bytes_of(leaf))
+                add_to(self._whole, leaf)
             elif isinstance(leaf, np.ndarray | np.generic) and not leaf.dtype.hasobject:
                 self._whole.update(leaf.tobytes())
             else:
                 self._opaque.add(type(leaf).__name__)
-                self._whole.update(bytes_of(leaf))
+                add_to(self._whole, leaf)
         for leaf in _plain_leaves(batch) if self._stored else ():
-            self._plain.update(bytes_of(leaf))
+            add_to(self._plain, leaf)
 
     def result(self) -> str:
         whole, plain = self._whole.hexdigest(), self._plain.hexdigest()
@@ -57,8 +58,11 @@ def _plain_leaves(tree: Any) -> Iterator[Any]:
         yield tree
 
 
-def bytes_of(value: Any) -> Any:
+def add_to(digest: Any, value: Any) -> None:
+    """Hashes a tensor's bytes, a plain value's text, or the name of any other value's type."""
     if isinstance(value, torch.Tensor):
-        flat = value.detach().to_dense().cpu().reshape(-1)
-        return flat.clone(memory_format=torch.contiguous_format).view(torch.uint8).numpy()
-    return (repr(value) if isinstance(value, str | int | float) else type(value).__name__).encode()
+        for piece in byte_pieces(value.detach().to_dense()):
+            digest.update(piece)
+    else:
+        text = repr(value) if isinstance(value, str | int | float) else type(value).__name__
+        digest.update(text.encode())

@@ -21,7 +21,7 @@ import numpy as np
 import torch
 
 from garrison._bridge.fingerprints import members
-from garrison._simulations.data_hash import bytes_of
+from garrison._simulations.data_hash import add_to
 
 _SCALARS = type(None), str, bytes, int, float, complex, np.generic, range, itertools.count
 _PICKLE_PROTOCOL = 4
@@ -133,7 +133,9 @@ class Reach:
         if id(tensor) not in self._own:
             # A lazy or a meta tensor has no values
             with suppress(RuntimeError, ValueError):
-                yield str(tensor.dtype), tuple(tensor.shape), _sha256(bytes_of(tensor))
+                digest = hashlib.sha256()
+                add_to(digest, tensor)
+                yield str(tensor.dtype), tuple(tensor.shape), digest.hexdigest()
 
     def _of_layer(self, layer: Any) -> Iterator[Any]:
         if (compiled := getattr(layer, "_orig_mod", None)) is not None:

@@ -7,18 +7,18 @@ from typing import Any
 
 import numpy as np
 import torch
-from numpy.typing import NDArray
-from safetensors.numpy import save_file
 
 from garrison._errors import GarrisonError
 from garrison._exports.at_server import export_marks
 from garrison._exports.loaders import source_files
 from garrison._header import sort_header
 from garrison._paths import local_path, refuse_replacing
-from garrison._sites.model.description import arrays_of, refuse_sharded, state_of
+from garrison._pieces import pieces
+from garrison._sites.model.description import refuse_sharded, state_of
 from garrison._sites.model.labels import labels_of
 from garrison._sites.model.loading import note_shared
 from garrison._sites.model.names import in_layers
+from garrison._sites.model.tensor_file import stored_type, write_tensors
 
 
 def save(
@@ -70,9 +70,8 @@ def save(
     exported = export_marks(model, named, processor, own, constant, verify, include_base)
     if named.are_stated or (named.names and "config.json" not in exported.get("files", ())):
         exported["labels"] = named.names
-    arrays = arrays_of(tensors, (name for name in tensors if name not in own))
-    for name in arrays:
-        arrays[name] = _readable(name, arrays[name], name in constant)
+    shared = {name: tensor for name, tensor in tensors.items() if name not in own}
+    types = {name: _readable_type(name, shared[name], name in constant) for name in shared}
     version = 3 if named.are_stated else 2
     if exported.keys() & {"companions", "base"}:
         version, exported["labels-stated"] = 4, named.are_stated
@@ -80,28 +79,32 @@ def save(
         # A server that would not compare stated labels, or would export less, refuses the file
         "format": version,
         # A server that knows only this key takes frozen weights for state
-        "state": [name for name in arrays if name in constant or name not in marks.trained],
-        "frozen": [name for name in arrays if name in constant],
-        "tied": {name: source for name, source in marks.tied.items() if name in arrays},
+        "state": [name for name in shared if name in constant or name not in marks.trained],
+        "frozen": [name for name in shared if name in constant],
+        "tied": {name: source for name, source in marks.tied.items() if name in shared},
         "local": sorted(own),
         **exported,
     }
     texts = {f"garrison.{key}": json.dumps(value) for key, value in metadata.items()}
-    save_file(arrays, os.fspath(file), {"format": "pt", **texts})
+    write_tensors(file, shared, types, {"format": "pt", **texts})
     sort_header(file)
-    note_shared(arrays)
+    note_shared(shared)
 
 
-def _readable(name: str, array: NDArray[Any], constant: bool) -> NDArray[Any]:
-    """The tensor in a type that the server reads. What travels must fit a finite float32."""
-    known = array.dtype.name in ("float32", "int64", "int32", "uint8", "bool")
+def _readable_type(name: str, tensor: Any, constant: bool) -> torch.dtype:
+    """A type in which the server reads the tensor. What travels must fit a finite float32."""
+    dtype = stored_type(tensor)
+    known = dtype in (torch.float32, torch.int64, torch.int32, torch.uint8, torch.bool)
     if constant and known:
-        return array
-    most = float(np.finfo(np.float32).max) if array.dtype.kind == "f" else 2**24
-    for value in array.min(initial=0).item(), array.max(initial=0).item():
-        if not abs(value) <= most:
-            raise GarrisonError(
-                f"{name}: expected finite floats, or integers up to 2^24, got {value}; name such"
-                " a constant in frozen=[...], or use register_buffer(..., persistent=False)"
-            )
-    return array if known else array.astype(np.int32)
+        return dtype
+    most = float(np.finfo(np.float32).max) if dtype.is_floating_point else 2**24
+    for piece in pieces(tensor, dtype):
+        array = piece.numpy()
+        for value in array.min(initial=0).item(), array.max(initial=0).item():
+            if not abs(value) <= most:
+                raise GarrisonError(
+                    f"{name}: expected finite floats, or integers up to 2^24, got {value}; name"
+                    " such a constant in frozen=[...], or use register_buffer(...,"
+                    " persistent=False)"
+                )
+    return dtype if known else torch.int32
