@@ -31,6 +31,9 @@ public final class RunWarnings {
   private static final Pattern NUMBER =
       Pattern.compile("(?<![\\w.-])-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?(?!\\w)");
 
+  /** Several numbers after their replacement, such as the workers that a warning names. */
+  private static final Pattern NUMBERS = Pattern.compile("\\b0(?:(?:,| and) 0\\b)++");
+
   private final Map<String, Warning> byKind = new LinkedHashMap<>();
 
   /**
@@ -63,7 +66,8 @@ public final class RunWarnings {
 
   /** Adds a warning, and returns whether it is new. */
   public synchronized boolean add(Warning warning) {
-    return byKind.putIfAbsent(NUMBER.matcher(warning.text()).replaceAll("0"), warning) == null;
+    String kind = NUMBERS.matcher(NUMBER.matcher(warning.text()).replaceAll("0")).replaceAll("0");
+    return byKind.putIfAbsent(kind, warning) == null;
   }
 
   /** Adds a line that a run has printed, and returns its warning if it is a new one. */

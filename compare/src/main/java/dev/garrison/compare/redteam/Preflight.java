@@ -52,7 +52,12 @@ final class Preflight {
    */
   Optional<ScoresFile> refuseWhatCannotRun(Consumer<String> said) {
     return saying(
-        said,
+        line -> {
+          // The real runs count idle workers over all rounds, and not over these few
+          if (!line.contains(" sent no change in ")) {
+            said.accept(line);
+          }
+        },
         () -> {
           checkAttacks();
           return scores;

@@ -171,6 +171,12 @@ public interface Trainer extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Returns a warning if some workers have mostly sent no change in the steps so far. */
+  @Internal
+  default Optional<String> idleWorkers() {
+    return Optional.empty();
+  }
+
   @Override
   void close();
 

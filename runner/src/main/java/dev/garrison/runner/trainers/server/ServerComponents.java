@@ -62,6 +62,7 @@ final class ServerComponents implements AutoCloseable {
   final ServerView view;
   final WorkerPool pool;
   final WorkerResets resets;
+  final IdleWorkers idle;
 
   /** The pool without any wrapper, if its workers are elsewhere. */
   final Optional<RestoringPool> remote;
@@ -139,6 +140,7 @@ final class ServerComponents implements AutoCloseable {
     pool = StaleWorkers.around(connected.pool(), config);
     remote = connected.pool() instanceof RestoringPool own ? Optional.of(own) : Optional.empty();
     resets = new WorkerResets(connected.pool(), parts.copies().workers(), parts.notes());
+    idle = new IdleWorkers(parts.config(), connected.pool(), this::attacksLocally);
     comparedCopies = comparedCopies(parts.registry(), config);
     audit = audit(config);
     inUse =
@@ -153,6 +155,11 @@ final class ServerComponents implements AutoCloseable {
         new ServerGraph(
             plan.optimizer(), replica.dimension(), config.numerics().workerThreads(), space);
     view.attach(graph, plan.learningRate(), serverGradient);
+  }
+
+  /** Whether a worker runs a simulated local attack. */
+  boolean attacksLocally(int worker) {
+    return settings.attacked().contains(worker) || experiment.attackOn(worker).isPresent();
   }
 
   private Optional<Roundings> comparedCopies(PluginRegistry registry, RunConfig config) {
@@ -189,6 +196,7 @@ final class ServerComponents implements AutoCloseable {
     seats.whenVacated(seat -> {
       inUse.forget(seat);
       resets.forget(seat);
+      idle.forget(seat);
       vacated.add(seat);
       state.ifPresent(averages -> averages.forget(seat));
     });

@@ -164,6 +164,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
         (made, step) -> {
           StepReport report = buffers.map(some -> some.note(made, step.answers())).orElse(made);
           parts.resets.noteStep(report.step(), step.answers());
+          parts.idle.noteStep(report.step() - 1, step.honest());
           Attendance who = report.attendance();
           ledger()
               .ifPresent(ledger ->
@@ -270,6 +271,11 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   }
 
   @Override
+  public Optional<String> idleWorkers() {
+    return parts.idle.warning();
+  }
+
+  @Override
   public ImmutableList<String> warnings() {
     return ServerWarnings.of(run.registry(), run.config(), parts);
   }
@@ -298,8 +304,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     Set<Integer> honest =
         current.honest().stream()
             .map(WorkerResult::worker)
-            .filter(id ->
-                !parts.settings.attacked().contains(id) && parts.experiment.attackOn(id).isEmpty())
+            .filter(id -> !parts.attacksLocally(id))
             .collect(Collectors.toSet());
     if (current.answers().isEmpty()) {
       return Optional.empty();
