@@ -20,10 +20,14 @@ _SCORED = 5000
 
 
 def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
-    """Returns the training, test and trusted examples, in this order."""
+    """Returns the training, test and trusted examples, and then any `eval_datasets`."""
     folder = options.get("checkpoint_dir") or options.get("report_dir")
     stored = Path(str(folder)).expanduser() if folder else None
     named = _training_sets(task, options)
+    plain = _plain_sets(task.eval_datasets, named)
+    test_source = "eval_datasets" if plain else "datasets"
+    if task.test is not None:
+        test_source = "test"
     held_out, own_tests = None, list[int]()
     if are_data_sets(task.test):
         for k, data in enumerate(task.test):
@@ -41,17 +45,20 @@ def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
         named["test"] = task.test
     elif verb == "advise":
         # It holds examples out by itself, and reports no test scores
-        named["test"] = _sample(named)
+        named["test"], test_source = _sample(plain or named), ""
     elif stored and not options.get("overwrite") and _has_learnt_all(stored, named):
         print(
             f"warn: the run in {stored} has learnt all examples, so its scores are on training"
             " examples; use a new folder to have some held out",
             file=sys.stderr,
         )
-        named["test"] = _sample(named)
+        named["test"] = _sample(plain or named)
     else:
         held_out = HeldOut([*named.values()])
         named = dict(zip(named, held_out.train, strict=True)) | {"test": held_out.test}
+        if plain:
+            kept, named["test"] = held_out.split([*plain.values()])
+            plain = dict(zip(plain, kept, strict=True))
         print(
             f"note: without test=, {len(held_out.test)} examples are held out for the scores",
             file=sys.stderr,
@@ -60,7 +67,7 @@ def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
         check_data_set("trusted_examples", trusted)
         named["trusted_examples"] = trusted
         options["trusted_examples"] = len(named["trusted_examples"])
-    return Examples(named, task.collate_fn, stored, held_out, own_tests)
+    return Examples(named | plain, task.collate_fn, stored, held_out, own_tests, test_source)
 
 
 def _training_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
@@ -77,6 +84,27 @@ def _training_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
     for name, data in named.items():
         check_data_set(name, data)
     return named
+
+
+def _plain_sets(given: Any, training: dict[str, Any]) -> dict[str, Any]:
+    """The data sets of `eval_datasets` by name, one for each training set."""
+    if given is None:
+        return {}
+    if "datasets" in training:
+        sets, fits = [given], not are_data_sets(given)
+    else:
+        sets, fits = given, isinstance(given, list | tuple) and len(given) == len(training)
+    if not fits:
+        form = "one data set" if "datasets" in training else f"a list of {len(training)} data sets"
+        raise GarrisonError(f"eval_datasets: expected {form}, like datasets")
+    for (name, augmented), data in zip(training.items(), sets, strict=True):
+        check_data_set(f"eval_{name}", data)
+        if len(data) != len(augmented):
+            raise GarrisonError(
+                f"eval_{name}: has {len(data)} examples, but {name} has {len(augmented)}; give the"
+                " same examples without augmentation, or other ones as test="
+            )
+    return {f"eval_{name}": data for name, data in zip(training, sets, strict=True)}
 
 
 def _is_for_each(given: Any, options: dict[str, Any]) -> bool:
@@ -96,7 +124,7 @@ def _has_learnt_all(folder: Path, named: dict[str, Any]) -> bool:
     try:
         run = json.loads((folder / "run.json").read_bytes())
         learnt = run["identity"]["data"]["train"]["examples"]
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         # There is no run, or the JVM will say what is wrong with it
         return False
     return bool(learnt == sum(map(len, named.values())))

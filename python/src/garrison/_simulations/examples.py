@@ -20,9 +20,16 @@ from torch.utils.data import (
 from garrison._errors import GarrisonError
 from garrison._simulations.data_hash import DataHash
 from garrison._simulations.held_out import HeldOut
+from garrison._simulations.readings import Readings
 
 Collate = Callable[[list[Any]], Any]
 _SURVEY_BATCH = 256
+_PARTS = {
+    "datasets": "train",
+    "test": "test",
+    "trusted_examples": "trusted",
+    "eval_datasets": "validation",
+}
 
 
 class Examples:
@@ -35,21 +42,32 @@ class Examples:
         folder: Path | None = None,
         held_out: HeldOut | None = None,
         own_tests: Sequence[int] = (),
+        test_source: str = "test",
     ) -> None:
+        """`test_source` is the argument with the test examples; empty if nobody sees them."""
+        self._test_source = test_source
         self.own_tests = own_tests
         """The size of each worker's part of the test examples; empty if all share them."""
         self._folder = folder
         self.held_out = held_out
         """How the test examples were taken from the user's training examples, if they were."""
         self.parts: dict[str, list[int]] = {}
-        """The numbers of the data sets for `train`, `test` and, if there is one, `trusted`."""
+        """The numbers of the data sets for `train` and `test`, and any for `trusted`.
+
+        Any for `validation` have all examples of `train` once more, without augmentation.
+        """
         for number, name in enumerate(named):
-            part = {"test": "test", "trusted_examples": "trusted"}.get(name, "train")
+            part = _PARTS.get(name.partition("[")[0], "train")
             self.parts.setdefault(part, []).append(number)
         self._sets = list(named.values())
         self._collate = collate or _stack
         self.starts = [0, *itertools.accumulate(map(len, self._sets))]
         self._starts = np.array(self.starts)
+        self._readings = {
+            part: Readings(range(self.starts[sets[0]], self.starts[sets[-1] + 1]))
+            for part, sets in self.parts.items()
+        }
+        self._train_targets = np.empty(0, np.float32)
         # For each example, the number of its pair of tensors, or -1, and its row there
         self._source_of = np.full(self.starts[-1], -1, np.int32)
         self._place_of = np.zeros(self.starts[-1], np.int64)
@@ -84,6 +102,8 @@ class Examples:
     def owners(self, indices: NDArray[np.int64], owns_data: bool) -> NDArray[np.int64]:
         """Each example's worker, or -1. `owns_data` says whether each has a training set."""
         sets, within = self._locate(indices)
+        if plain := self.parts.get("validation"):
+            sets = np.where(sets >= plain[0], sets - plain[0], sets)
         owners = np.where(owns_data & (sets < len(self.parts["train"])), sets, -1)
         if self.own_tests:
             testers = np.cumsum(self.own_tests).searchsorted(within, "right")
@@ -110,7 +130,31 @@ class Examples:
         if (found := self.gather(indices)) is not None:
             return found
         owners, within = self._locate(indices)
-        return self.join([self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)])
+        examples = [self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)]
+        for readings in self._readings.values():
+            readings.note(indices.tolist(), examples)
+        return self.join(examples)
+
+    def augmentation_warnings(self, validates: bool) -> list[str]:
+        """Says which held-out examples have differed between two readings."""
+        uses = [("test", "test", self._test_source)] if self._test_source else []
+        if validates and "validation" in self.parts:
+            uses.append(("validation", "validation", "eval_datasets"))
+        elif validates:
+            uses.append(("validation", "train", "datasets"))
+        warnings = []
+        for use, part, argument in uses:
+            if self._readings[part].differ(self._example):
+                target = "eval_datasets" if argument == "datasets" else argument
+                warnings.append(
+                    f"the {use} examples differ between two readings, so their scores include the"
+                    f" augmentation of {argument}; give the same examples without it as {target}="
+                )
+        return warnings
+
+    def _example(self, index: int) -> Any:
+        (owner,), (within,) = self._locate(np.array([index]))
+        return self._sets[owner][int(within)]
 
     def gather(self, indices: NDArray[np.int64]) -> tuple[Any, Any] | None:
         """A batch without a loop over its examples; None unless they lie in tensors of one form."""
@@ -154,7 +198,21 @@ class Examples:
                     else torch.zeros(len(indices), device="cpu")
                 )
                 found.append(kept.numpy(force=True))
-        return digest.result(), np.concatenate(found)
+        all_targets = np.concatenate(found)
+        if sets == self.parts["train"]:
+            self._train_targets = all_targets
+        elif sets == self.parts.get("validation"):
+            _check_same_classes(self._train_targets, all_targets)
+        return digest.result(), all_targets
+
+
+def _check_same_classes(augmented: NDArray[np.float32], plain: NDArray[np.float32]) -> None:
+    """In another order, trained examples would be scored. Augmentation may change a real target."""
+    if (augmented % 1 == 0).all() and (count := np.count_nonzero(augmented != plain)):
+        raise GarrisonError(
+            f"eval_datasets: {count} targets differ from those of datasets; give the same examples"
+            " in the same order, and split both by the same indices"
+        )
 
 
 def are_data_sets(given: Any) -> bool:

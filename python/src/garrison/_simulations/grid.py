@@ -20,12 +20,16 @@ from garrison import _formats
 from garrison._errors import GarrisonError
 from garrison._simulations.options import listed
 
-COMMON = "attacks", "evaluate", "metric", "processes", "report_dir", "seed", "seeds", "test"
+COMMON = (
+    *("attacks", "evaluate", "metric", "processes", "report_dir", "seed", "seeds"),
+    *("test", "eval_datasets"),
+)
 """The options that all cells share, since other values would leave nothing to pair."""
 # For these options, a list is one value
 _TAKES_LIST = re.compile(
     "aggregator|pre_aggregators|plugins|byzantine_ids|local_attack_ids|trusted_workers"
     "|attacks|test|loss|tune|trusted_examples|local|pace|site_(settings|data|training)|.*_args"
+    "|eval_datasets"
 )
 # As in a sweep's grid
 _VALIDATION = 0.1

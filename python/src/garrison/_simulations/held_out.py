@@ -32,13 +32,18 @@ class HeldOut:
         places = {origin: place for place, origin in enumerate(pooled) if origin in held}
         if not places:
             raise GarrisonError("test: missing, and there are too few examples to hold some out")
-        self.train = [
+        self._places = places
+        self._origins = origins
+        self.train, self.test = self.split(sets)
+
+    def split(self, sets: Sequence[Any]) -> tuple[list[Any], Any]:
+        """The training sets and the test set of the given examples, in any version of them."""
+        train = [
             Subset(data, np.flatnonzero(is_kept).tolist())
             for data, is_kept in zip(sets, self._is_kept, strict=True)
         ]
-        self.test = Subset(sets[0] if len(sets) == 1 else ConcatDataset(sets), [*places.values()])
-        self._places = places
-        self._origins = origins
+        pooled = sets[0] if len(sets) == 1 else ConcatDataset(sets)
+        return train, Subset(pooled, [*self._places.values()])
 
     def joined(self, train: NDArray[Any], test: NDArray[Any]) -> NDArray[Any]:
         """Puts values of the two parts of a single data set into the order of that data set."""

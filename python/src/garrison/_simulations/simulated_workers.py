@@ -153,7 +153,10 @@ class SimulatedWorkers:
                 self._arrays.register(jvm)
             case "layout":
                 self._read_layout(jvm)
-            case "train" | "test" | "trusted":
+            case "augmented":
+                warnings = self._examples.augmentation_warnings(validates=bool(jvm.read_int()))
+                jvm.write(len(warnings), *warnings)
+            case "train" | "test" | "trusted" | "validation":
                 digest, targets = self._surveys[request]
                 ends = self._examples.starts[1 : 1 + len(self._examples.parts["train"])]
                 jvm.write(ends if request == "train" else [len(targets)], digest, rows=[targets])

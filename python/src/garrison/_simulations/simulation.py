@@ -18,7 +18,7 @@ from garrison._simulations import options as cli
 from garrison._simulations import reports
 from garrison._simulations.outcome import Outcome, read_outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
-from garrison._simulations.task import FURTHER, Function, Task
+from garrison._simulations.task import FURTHER, FURTHER_FUNCTIONS, Function, Task
 from garrison._sites.model.description import refuse_sharded
 
 Launch = Callable[[Sequence[str], Callable[[str], str]], Program]
@@ -79,7 +79,9 @@ def simulate(
             `attack_client` is the attackers' client, and makes `"client"` the default `attack`. It
             is refused if no attack sends its update. `target(inputs, targets)` returns a backdoor's
             targets, and `success(model, data)` its success on marked examples, from 0 to 1. With
-            `export_dir`, `include_base` is as for `garrison.torch.save`.
+            `export_dir`, `include_base` is as for `garrison.torch.save`. `eval_datasets` is
+            `datasets` without augmentation, with the same examples in the same order. The
+            validation examples, and without `test` the test examples, are then read from it.
 
     Raises:
         GarrisonError: If an option or the data cannot work.
@@ -200,6 +202,8 @@ def advise(
     own = {"model_fn": model_fn, "client": client, "evaluate": evaluate}
     given: dict[str, Any] = {name: part for name, part in own.items() if part is not None}
     given |= {name: options[name] for name in ("site_settings", "local") if options.get(name)}
+    if options.get("eval_datasets") is not None:
+        given["eval_datasets"] = options["eval_datasets"]
     local = ("local_steps", "local_learning_rate") if client is not None else ()
     implied = [name for name in local if options.get(name) is None]
     if cli.is_data_set(options.get("trusted_examples")):
@@ -348,7 +352,7 @@ def _check(task: Task) -> None:
     for name, needed in ("attack_client", "client"), ("target", "trigger"):
         if getattr(task, name) is not None and getattr(task, needed) is None:
             raise GarrisonError(f"{name}: needs {needed}= too; give both, or neither")
-    for name in "loss", "trigger", "collate_fn", "client", "evaluate", *FURTHER[1:]:
+    for name in "loss", "trigger", "collate_fn", "client", "evaluate", *FURTHER_FUNCTIONS:
         given = getattr(task, name)
         if isinstance(given, type) or not (callable(given) or given is None):
             raise GarrisonError(f"{name}: expected a function or a callable object, got {given!r}")

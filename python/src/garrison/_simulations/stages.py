@@ -12,6 +12,9 @@ from garrison._simulations.grid import Team, assignments, shown, write_teams
 from garrison._simulations.reports import RedTeam, csv_rows
 from garrison._simulations.teams import Finding, Study, Teams, Workers, blamed
 
+# Marks the warnings that concern all candidates, and that only their runs can give
+_OF_VALIDATION = "the validation examples differ"
+
 
 class Stages:
     """Each method is called once, in their order."""
@@ -112,7 +115,8 @@ class Stages:
                 name = ", ".join([cell.name, *assignments(cell.candidates[team.candidate])])
                 print(f"{stage} {len(findings)} of {len(teams)} is done: {name}", flush=True)
                 # What a candidate is warned of may not concern the chosen one
-                for remark in [] if team.tuning else finding.remarks:
+                remarks = (r for r in finding.remarks if not team.tuning or _OF_VALIDATION in r)
+                for remark in remarks:
                     self._say_once(remark, f" [{cell.name}]" if remark.startswith("warn") else "")
         return findings
 

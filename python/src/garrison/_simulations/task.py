@@ -18,10 +18,12 @@ class Task(NamedTuple):
     client: Function | None
     evaluate: Function | None
     local: Any = ()
+    eval_datasets: Any = None
     attack_client: Function | None = None
     target: Function | None = None
     success: Function | None = None
 
 
-FURTHER = "local", "attack_client", "target", "success"
+FURTHER_FUNCTIONS = "attack_client", "target", "success"
+FURTHER = "local", "eval_datasets", *FURTHER_FUNCTIONS
 """The fields that come among the options."""

@@ -255,6 +255,6 @@ public final class Assignments {
     unused.flip(0, train.size());
     return unused.isEmpty()
         ? Optional.empty()
-        : Optional.of(train.subset(unused.stream().toArray()));
+        : Optional.of(PythonExperiment.forValidation(train).subset(unused.stream().toArray()));
   }
 }

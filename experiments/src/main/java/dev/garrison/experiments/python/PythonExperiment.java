@@ -1,5 +1,6 @@
 package dev.garrison.experiments.python;
 
+import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
@@ -11,6 +12,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,6 +53,29 @@ public final class PythonExperiment implements Experiment {
   /** Returns the server's own examples, if a model is Python's and its program gave some. */
   public static Optional<Dataset> trustedExamples(Model model) {
     return model instanceof PythonModel ? PythonTask.get().trusted() : Optional.empty();
+  }
+
+  /** Returns the version of some training examples from which validation examples are read. */
+  public static Dataset forValidation(Dataset train) {
+    if (train instanceof PythonExamples examples && examples.plain().isPresent()) {
+      return examples.plain().get();
+    }
+    return train;
+  }
+
+  /** Returns a warning for each kind of held-out example that has differed between two readings. */
+  public List<String> augmentationWarnings() {
+    return PythonCaller.current()
+        .call(python -> {
+          python.writeText("augmented");
+          python.writeInts(partition.holdsOut() ? 1 : 0);
+          python.flush();
+          List<String> warnings = new ArrayList<>();
+          for (int left = python.readInt(); left > 0; left--) {
+            warnings.add(python.readText());
+          }
+          return warnings;
+        });
   }
 
   /** Whether each of so many workers has its own data set, which no other one may take over. */

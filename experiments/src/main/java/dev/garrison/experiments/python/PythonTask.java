@@ -87,6 +87,13 @@ record PythonTask(
         hasTrusted
             ? Optional.of(new PythonExamples(python, "trusted", shape, train.size() + test.size()))
             : Optional.empty();
+    python.writeText("gives");
+    python.writeText("eval_datasets");
+    python.flush();
+    if (python.readInt() != 0) {
+      int first = train.size() + test.size() + trusted.map(Dataset::size).orElse(0);
+      train = train.withPlain(new PythonExamples(python, "validation", shape, first));
+    }
     return new PythonTask(
         model, hash, train, test, trusted, hasTrigger, hasRealInputs, outputLayer);
   }
