@@ -5,7 +5,7 @@ from pathlib import Path
 from garrison._errors import GarrisonError
 
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
-RUN = 9
+RUN = 10
 SCHEMA = 7
 OUTCOME = 4
 DIGESTS = 1

@@ -16,10 +16,10 @@ import dev.garrison.experiments.python.PythonExperiment;
 import dev.garrison.experiments.sites.SitePartition;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -32,14 +32,14 @@ public final class Assignments {
   private final WorkerSettings settings;
   private final ImmutableSortedMap<Integer, Assignment> byWorker;
 
-  /** The examples that silent workers keep, which are not held out. */
-  private final List<int[]> idle;
+  /** The examples that silent workers hold, by worker. They are not held out. */
+  private final Map<Integer, int[]> idle;
 
   private Assignments(
       Dataset data,
       WorkerSettings settings,
       ImmutableSortedMap<Integer, Assignment> byWorker,
-      List<int[]> idle) {
+      Map<Integer, int[]> idle) {
     this.data = data;
     this.idle = idle;
     this.settings = settings;
@@ -101,7 +101,7 @@ public final class Assignments {
             id, new Assignment(id, shards[batch], seed.derive("batches"), seed.derive("draws")));
       }
     }
-    return new Assignments(experiment.train(), settings, all.buildOrThrow(), List.of());
+    return new Assignments(experiment.train(), settings, all.buildOrThrow(), Map.of());
   }
 
   /** With a code, the batches of silent workers are part of others' proposals. */
@@ -128,7 +128,7 @@ public final class Assignments {
         experiment.train(),
         settings,
         all.buildOrThrow(),
-        bySeat ? without.stream().map(id -> shards[id]).toList() : List.of());
+        bySeat ? Maps.toMap(without, id -> shards[id]) : Map.of());
   }
 
   private static Assignments withCopies(Experiment experiment, WorkerSettings settings) {
@@ -139,7 +139,11 @@ public final class Assignments {
         all.put(id, assignment(settings, id, shards[id]));
       }
     }
-    return new Assignments(experiment.train(), settings, all.buildOrThrow(), List.of());
+    return new Assignments(
+        experiment.train(),
+        settings,
+        all.buildOrThrow(),
+        Maps.toMap(settings.silent(), id -> shards[id]));
   }
 
   /**
@@ -214,9 +218,27 @@ public final class Assignments {
   /** Returns these assignments without those of the workers that hold only copies. */
   @Internal
   public Assignments withoutCopies() {
-    Map<Integer, Assignment> originals =
-        Maps.filterKeys(byWorker, id -> !settings.copying().contains(id));
-    return new Assignments(data, settings, ImmutableSortedMap.copyOf(originals), idle);
+    Predicate<Integer> isOriginal = id -> !settings.copying().contains(id);
+    return new Assignments(
+        data,
+        settings,
+        ImmutableSortedMap.copyOf(Maps.filterKeys(byWorker, isOriginal::test)),
+        Maps.filterKeys(idle, isOriginal::test));
+  }
+
+  /** Returns these assignments as if silent workers held no examples. */
+  @Internal
+  public Assignments withoutSilent() {
+    return new Assignments(data, settings, byWorker, Map.of());
+  }
+
+  /** Returns the number of examples of each worker that holds any, also of a silent one. */
+  @Internal
+  public ImmutableSortedMap<Integer, Integer> sizes() {
+    ImmutableSortedMap.Builder<Integer, Integer> sizes = ImmutableSortedMap.naturalOrder();
+    byWorker.forEach((id, assignment) -> sizes.put(id, size(assignment)));
+    idle.forEach((id, shard) -> sizes.put(id, ShardedDataset.examples(data, shard)));
+    return sizes.buildOrThrow();
   }
 
   private int size(Assignment assignment) {
@@ -226,7 +248,7 @@ public final class Assignments {
   private BitSet used() {
     BitSet used = new BitSet();
     byWorker.values().forEach(assignment -> IntStream.of(assignment.shard()).forEach(used::set));
-    idle.forEach(shard -> IntStream.of(shard).forEach(used::set));
+    idle.values().forEach(shard -> IntStream.of(shard).forEach(used::set));
     return used;
   }
 
@@ -236,16 +258,14 @@ public final class Assignments {
   }
 
   /**
-   * The number of examples of each of the n workers, by id. A worker whose rows are forged gets the
-   * average of the others, rounded up, so that its weight does not give it away.
+   * The number of examples of each of the n workers, by id. One that holds none gets the average of
+   * the others, rounded up, so that its weight does not give it away.
    */
   public long[] weights() {
     long average = (examples() + byWorker.size() - 1) / byWorker.size();
     long[] weights = new long[settings.count()];
-    for (int id = 0; id < settings.count(); id++) {
-      Assignment assignment = byWorker.get(id);
-      weights[id] = assignment == null ? average : size(assignment);
-    }
+    Arrays.fill(weights, average);
+    sizes().forEach((id, size) -> weights[id] = size);
     return weights;
   }
 

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  */
 enum KnownFormat {
   INDEX("spark.json", 1),
-  RUN("run.json", 9),
+  RUN("run.json", 10),
   SCHEMA("schema.json", 7),
   OUTCOME("outcome.json", 4);
 

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
  */
 public enum StoredFormat {
   /** A run's folder, marked in {@code run.json}. */
-  RUN(9),
+  RUN(10),
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
   /** A red team's folder, marked in {@code redteam.json}. */

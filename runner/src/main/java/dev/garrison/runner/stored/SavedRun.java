@@ -51,6 +51,8 @@ public final class SavedRun {
   /** The name that format 1 had for the rule geometric-median, see {@link #inherited}. */
   public static final String RFA = "rfa";
 
+  private static final int LAST_WITHOUT_COLLUDERS_EXAMPLES = 9;
+
   private final Path file;
   private final JsonObject stored;
   private final int format;
@@ -184,11 +186,23 @@ public final class SavedRun {
 
   /** Returns whether the run began under a release that took arguments which are retired. */
   public boolean mayNameRetired() {
-    return format <= Retired.LAST_FORMAT
+    return beganUpTo(Retired.LAST_FORMAT);
+  }
+
+  /**
+   * Returns whether the run began under a release in which the examples of a colluding attacker
+   * counted neither for its weight nor for an epoch.
+   */
+  public boolean omitsColludersExamples() {
+    return beganUpTo(LAST_WITHOUT_COLLUDERS_EXAMPLES);
+  }
+
+  private boolean beganUpTo(int lastFormat) {
+    return format <= lastFormat
         || (stored.get("history") instanceof JsonArray parts
             && !parts.isEmpty()
             && parts.get(0) instanceof JsonObject first
-            && get(run -> formatOf(first)) <= Retired.LAST_FORMAT);
+            && get(run -> formatOf(first)) <= lastFormat);
   }
 
   /** The folder that it describes. */

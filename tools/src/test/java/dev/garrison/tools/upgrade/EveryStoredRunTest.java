@@ -202,6 +202,17 @@ class EveryStoredRunTest {
         loss(RELEASES.resolve(name + ".resumed")), loss(run.dir().resolve("eval")), LAST_BITS);
   }
 
+  @Test
+  @Tag("gate")
+  void aColluderKeepsItsEarlierWeightThroughASecondResume() throws IOException {
+    String name = "1c6281ef/weighted";
+    Path dir = StoredFolder.copy(name, folder).dir();
+    for (int step : List.of(3, 4)) {
+      run(0, Main.class, "--from", dir, "--checkpoint-dir", dir, "--until-step", step);
+    }
+    assertEquals(loss(RELEASES.resolve(name + ".resumed")), loss(dir.resolve("eval")), LAST_BITS);
+  }
+
   private void assertScoresAsBefore(Path dir, EvaluationLine last) throws IOException {
     Path scores = folder.resolve("scores.csv");
     run(0, Evaluate.class, "--model-dir", dir, "--csv", scores);

@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.parts;
 
+import com.google.common.primitives.Longs;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.data.votes.ClaimedCounts;
 import dev.garrison.experiments.Dataset;
@@ -13,10 +14,7 @@ public final class RowCounts {
 
   /** Takes the run's f. */
   public RowCounts(Dataset data, Assignments assignments, int f) {
-    claims =
-        assignments.byWorker().values().stream()
-            .mapToLong(one -> ShardedDataset.examples(data, one.shard()))
-            .toArray();
+    claims = Longs.toArray(assignments.sizes().values());
     doubted = ShardedDataset.of(data).filter(ShardedDataset::capsCounts).isPresent();
     cap = doubted ? ClaimedCounts.cap(claims, f) : Long.MAX_VALUE;
   }

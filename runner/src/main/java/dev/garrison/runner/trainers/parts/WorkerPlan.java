@@ -45,6 +45,7 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import java.util.ArrayList;
@@ -472,25 +473,31 @@ public final class WorkerPlan implements StepsPerEpoch {
     return Assignments.of(parts.experiment(), settings);
   }
 
+  /** Returns the assignments that count in weights and epochs. */
+  public Assignments countedAssignments() {
+    boolean omitsColluders = config.resumed().filter(SavedRun::omitsColludersExamples).isPresent();
+    return omitsColluders ? assignments().withoutSilent() : assignments();
+  }
+
   private StepsPerEpoch measureEpoch() {
-    Assignments all = assignments().withoutCopies();
-    int computing = all.byWorker().size();
+    Assignments all = countedAssignments().withoutCopies();
+    int holders = all.sizes().size();
     long examples =
         new RowCounts(parts.experiment().train(), all, config.population().declared()).total();
     int batch =
         update
             .privacy()
-            .map(privacy -> (int) Math.max(1, Math.round(privacy.rate() * examples / computing)))
+            .map(privacy -> (int) Math.max(1, Math.round(privacy.rate() * examples / holders)))
             .orElse(parts.experiment().batchSize());
     Rounds rounds = config.rounds();
     if (rounds.localSteps() > 1) {
       return new ExactEpoch(
-          Math.max(1L, examples / computing) * participation.workers(),
+          Math.max(1L, examples / holders) * participation.workers(),
           (long) batch * rounds.localSteps() * rounds.participants());
     }
     // An asynchronous server asks all workers, and takes only a buffer of them
     Participation taken = config.arrivals().isPresent() ? new Windows(config) : participation;
-    long steps = taken.steps(StepsPerEpoch.of(examples, computing, batch));
+    long steps = taken.steps(StepsPerEpoch.of(examples, holders, batch));
     return () -> steps;
   }
 

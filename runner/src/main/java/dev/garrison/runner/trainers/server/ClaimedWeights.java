@@ -24,15 +24,15 @@ final class ClaimedWeights {
 
   /** Returns the workers' weights at the first step of a weighted run. */
   static Weights first(TrainerParts parts, WorkerPlan plan, Rounds rounds, Cohort cohort) {
+    Assignments assignments = plan.countedAssignments();
     if (parts.config().isFederated() && rounds.weightCap().isPresent()) {
       return Weights.of(
           of(
-              plan.assignments().weights(),
+              assignments.weights(),
               rounds.weightCap().getAsLong(),
               cohort,
               IntStream.range(0, plan.settings().count()).toArray()));
     }
-    Assignments assignments = plan.assignments();
     RowCounts counts = new RowCounts(parts.experiment().train(), assignments, cohort.f());
     if (counts.areClaims()) {
       return Weights.of(
