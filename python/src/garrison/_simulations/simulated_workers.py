@@ -347,7 +347,7 @@ class SimulatedWorkers:
         except Exception as error:
             print(
                 f"note: {name} cannot divide the examples among {n} workers"
-                f" ({type(error).__name__}), so the attackers keep parts of their own",
+                f" ({type(error).__name__})",
                 file=sys.stderr,
             )
             return False

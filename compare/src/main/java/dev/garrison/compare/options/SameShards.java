@@ -13,7 +13,7 @@ public final class SameShards {
     return switch (data) {
       case COPIED ->
           same
-              + "The attackers hold no data of their own: the honest workers, %d of %d, divide all examples, and each attacker has a copy of one's part, also in the run without an attack (--attacker-data copied)."
+              + "The attackers hold no data of their own: the honest workers, %d of %d, divide all examples, and each attacker has a copy of one's part, also in the run without an attack (--attacker-data copied). Workers with equal data can lower that run's scores under a rule that rewards agreement."
                   .formatted(roles.workers() - roles.byzantine().size(), roles.workers());
       case OWN ->
           same

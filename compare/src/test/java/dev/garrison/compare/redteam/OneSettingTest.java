@@ -89,7 +89,14 @@ class OneSettingTest {
     assertEquals(expected, sweep("[\"none\", \"label-flip\", \"nan\"]"));
     assertEquals(expected.get("label-flip"), train(ONE_ATTACKER + "--attack label-flip"));
     assertEquals(expected.get("nan"), train(ONE_ATTACKER + "--attack nan"));
-    assertEquals(expected.get("none"), train(ONE_ATTACKER + "--attacker-data copied"));
+    assertEquals(expected.get("none"), train(""));
+  }
+
+  @Test
+  void theCleanRunOfARedTeamOrASweepIsAPlainRun() throws IOException {
+    double plain = train("");
+    assertEquals(plain, redTeam("--attacks none,nan").get("none"));
+    assertEquals(plain, sweep("[\"none\", \"nan\"]").get("none"));
   }
 
   @Test
@@ -101,10 +108,14 @@ class OneSettingTest {
   void anAttackerThatTrainsHasItsOwnPartAsNeeded() {
     String attacked = ONE_ATTACKER + "--attack label-flip";
     double asNeeded = train(attacked + " --attacker-data as-needed");
-    assertEquals(train(attacked + " --attacker-data own"), asNeeded);
-    assertNotEquals(train(attacked), asNeeded);
-    assertEquals(
-        train(attacked),
-        redTeam("--attacks label-flip --attacker-data as-needed").get("label-flip"));
+    assertEquals(train(attacked), asNeeded);
+    assertNotEquals(train(attacked + " --attacker-data copied"), asNeeded);
+  }
+
+  @Test
+  void aRedTeamDoesNotDealAsNeeded() {
+    String attacked = ONE_ATTACKER + "--attack nan";
+    assertNotEquals(train(attacked + " --attacker-data as-needed"), train(attacked));
+    assertEquals(train(attacked), redTeam("--attacks nan --attacker-data as-needed").get("nan"));
   }
 }

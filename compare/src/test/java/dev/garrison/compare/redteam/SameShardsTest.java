@@ -93,7 +93,7 @@ class SameShardsTest {
   @ValueSource(
       strings = {
         "--partition iid",
-        "--partition sorted --attacker-data own",
+        "--partition sorted --attacker-data copied",
         "--partition sorted --byzantine-ids 0",
         "--partition dirichlet,alpha:0.5 --validation-share 0.2",
         "--partition holdout,of:sorted"
@@ -124,9 +124,9 @@ class SameShardsTest {
   }
 
   @Test
-  void aHarmlessAttackCostsNothingAndOtherShardsAreNotReused() throws IOException {
+  void withCopiesAHarmlessAttackCostsNothingAndOtherShardsAreNotReused() throws IOException {
     String statement = "The attackers hold no data of their own";
-    run(SORTED + KINDS);
+    run(SORTED + "--attacker-data copied" + KINDS);
     assertTrue(Files.readString(folder.resolve("report/redteam.html")).contains(statement));
     Map<String, Double> copied = accuracies();
     assertEquals(copied.get("nan"), copied.get("silent"));
@@ -135,7 +135,7 @@ class SameShardsTest {
     assertTrue(copied.get("little,z:0") >= copied.get("none") - 0.01, copied.toString());
     assertFalse(Files.exists(folder.resolve("report/earlier-1")));
 
-    run(SORTED + "--attacker-data own" + KINDS);
+    run(SORTED + KINDS);
     Map<String, Double> own = accuracies();
     assertEquals(own.get("nan"), own.get("silent"));
     assertNotEquals(copied.get("nan"), own.get("nan"));

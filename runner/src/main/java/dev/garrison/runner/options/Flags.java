@@ -440,7 +440,7 @@ public final class Flags {
           .choice(
               "attacker-data",
               "copied|own|as-needed",
-              "what each attacker holds: a copy of an honest part, a part of its own, or a part only if its attack trains; the first two give the honest workers the same examples under every attack and without one; by default copied, or own where examples have owners")
+              "what each attacker holds: a copy of an honest part, a part of its own, or a part only if its attack trains; the first two give the honest workers the same examples under every attack and without one; by default own, unless the examples can be divided only among the honest workers")
           .goesWith(NB_REAL_BYZ_WORKERS)
           .in(Scope.RESOLVED)
           .recorded(Recorded.when(run -> run.given.has("attacker-data")))

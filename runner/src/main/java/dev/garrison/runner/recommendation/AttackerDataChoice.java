@@ -41,9 +41,10 @@ public final class AttackerDataChoice {
   }
 
   /**
-   * Chooses for the runs of some seeds. Attackers get copies if the examples can be divided among
-   * the honest workers alone, since no attack can then withhold any. They keep a part of their own
-   * where examples have owners, or must not be used twice.
+   * Chooses for the runs of some seeds. Attackers hold parts of their own, as real ones do, so that
+   * the run without an attack is a plain run. Copies would give that run workers with equal data,
+   * whom a rule that rewards agreement prefers to all others. So they are chosen only if there is
+   * no plain run, since the examples can be divided among the honest workers alone.
    *
    * @param attacked any of them under attack
    */
@@ -54,11 +55,8 @@ public final class AttackerDataChoice {
     }
     int workers = attacked.population().workers();
     int honest = workers - attacked.population().byzantine().size();
-    boolean staysWithOwners = attacked.isPrivate() || data.train().rowSources().isPresent();
-    if (staysWithOwners && divides(data, workers, seeds)) {
-      return AttackerData.OWN;
-    }
-    return divides(data, honest, seeds) ? AttackerData.COPIED : AttackerData.OWN;
+    boolean needsCopies = !divides(data, workers, seeds) && divides(data, honest, seeds);
+    return needsCopies ? AttackerData.COPIED : AttackerData.OWN;
   }
 
   private static boolean divides(Experiment data, int parts, List<Long> seeds) {

@@ -51,7 +51,7 @@ class DetectionRatesTest {
     String options =
         LOCAL.contains(attack)
             ? " --nb-local-byz-workers 2 --local-attack-ids 7,8 --local-attack "
-            : " --nb-real-byz-workers 2 --byzantine-ids 7,8 --attack ";
+            : " --nb-real-byz-workers 2 --byzantine-ids 7,8 --attacker-data copied --attack ";
     int[] attackers = new int[3];
     int[] honest = new int[3];
     for (int seed = 0; seed < 10; seed++) {

@@ -44,7 +44,7 @@ class AttackWindowTest {
           """
           --aggregator average | sign-flip | little,z:0
           --aggregator average | blind-inversion | blind-inversion,first:99
-          --aggregator average --local-steps 3 --local-learning-rate 0.1 | label-flip | blind-inversion,first:99
+          --aggregator average --local-steps 3 --local-learning-rate 0.5 | label-flip | blind-inversion,first:99
           --aggregator average --trainer replicated-servers | sign-flip | little,z:0
           --trainer peer-to-peer,algorithm:gossip | sign-flip | little,z:0
           --trainer peer-to-peer,algorithm:gossip | dissensus,epsilon:30 | little,z:0
