@@ -17,6 +17,9 @@ from garrison._errors import GarrisonError
 PER_WORKER = "per-worker"
 _WITH_COMMAS = "attacks", "byzantine_ids", "local_attack_ids", "trusted_workers"
 ATTACKS = "attack", "attacks", "local_attack", "measure_attack"
+_ONLY_BY_NAME = {"optimizer": 'a name like "adam"'} | dict.fromkeys(
+    ("lr", "learning_rate", "local_learning_rate"), 'a number, or a schedule like "polynomial"'
+)
 _REASONS = {
     "the model and the data sets stand for it; leave it out": (
         "experiment experiment_args dataset label schema site_data test_data check_data"
@@ -46,6 +49,12 @@ def words(options: Mapping[str, Any], functions: Functions) -> list[str]:
     for reason, names in _REASONS.items():
         for name in given.keys() & names.split():
             raise GarrisonError(f"{name}: not for a simulation; {reason}")
+    for name in sorted(given.keys() & _ONLY_BY_NAME):
+        if callable(given[name]) or hasattr(given[name], "step"):
+            raise GarrisonError(
+                f"{name}: expected {_ONLY_BY_NAME[name]}; PyTorch's optimizers and schedulers work"
+                " only within a function that you give as client="
+            )
     for name, value in options.items():
         # Java never sees it, so it cannot refuse a name like `shuffle`
         if value is False and name not in FLAGS:

@@ -18,6 +18,7 @@ import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
@@ -167,6 +168,7 @@ final class Preset {
     if (Set.of(BALANCED, Assessments.RECALL).contains(metric)
         && !Flags.CLASS_WEIGHTS.isGiven(shared)
         && !Flags.PRIVACY.isGiven(shared)
+        && !ComputedInPython.hasClient(experiment.model())
         && experiment.partition().order() == BatchOrder.SHUFFLED) {
       shared = shared.with(Flags.CLASS_WEIGHTS.name(), "balanced");
       notes.add(

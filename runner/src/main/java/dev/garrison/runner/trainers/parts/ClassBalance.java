@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.parts;
 import dev.garrison.cluster.update.SoftSample;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -23,9 +24,13 @@ public final class ClassBalance {
     return inBatches(parts) || parts.config().balancing().logitOffset();
   }
 
-  /** Whether class weights are worth suggesting, as far as sites and privacy are concerned. */
+  /**
+   * Whether class weights are worth suggesting, as far as sites, clients and privacy are concerned.
+   */
   public static boolean isAvailable(TrainerParts parts) {
-    return !parts.config().trainsTensors() && !parts.config().isPrivate();
+    return !parts.config().trainsTensors()
+        && !parts.config().isPrivate()
+        && !ComputedInPython.hasClient(parts.experiment().model());
   }
 
   /** Returns the stages that balance classes, unless the partition does that. */
