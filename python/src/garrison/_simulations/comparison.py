@@ -74,7 +74,8 @@ class Comparison:
             file: Where the figure goes.
             metric: A score of `history` like `"attack-success"`, or `"note:NAME"`. By default, it
                 is the accuracy, or the loss if there is none. With `x`, it may also be a score of
-                `detection`.
+                `detection`. Along the steps, a note for each worker gets a line for the honest
+                workers' mean, and one for the attackers'.
             width: A length like `"8.5cm"`, for a paper. The figure then has no title and caption.
             spread: The band over the seeds: `"ci"` for the 95% interval, or `"sd"`.
             x: One or more axes like `"f"`, along which the final score is drawn. By default, the

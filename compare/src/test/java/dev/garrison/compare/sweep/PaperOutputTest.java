@@ -180,6 +180,21 @@ class PaperOutputTest {
   }
 
   @Test
+  @NeedsFonts
+  void aNoteOfEachWorkerHasALineForTheHonestAndOneForTheByzantine() throws IOException {
+    String options = "--figure curves --columns aggregator --out %s/f --metric ".formatted(root);
+    query(options + "note:trust");
+    String svg = Files.readString(root.resolve("f.svg"));
+    assertTrue(svg.contains(">a, honest<") && svg.contains(">a, Byzantine<"), svg);
+    String numbers = Files.readString(root.resolve("f.csv"));
+    assertTrue(numbers.contains("a,x,honest,1,0.5000"), numbers);
+    assertTrue(numbers.contains("a,x,Byzantine,1,-0.5000"), numbers);
+
+    query(options + "note:radius");
+    assertFalse(Files.readString(root.resolve("f.svg")).contains("honest"));
+  }
+
+  @Test
   void cellsWithoutANoteAreLeftOutUnlessARunIsMissing() throws IOException {
     for (int seed = 0; seed < 3; seed++) {
       Files.delete(root.resolve("store/anone" + seed + "/plugin-notes.csv"));

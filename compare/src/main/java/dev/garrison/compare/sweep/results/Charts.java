@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jfree.chart.axis.ValueAxis;
@@ -128,24 +127,35 @@ final class Charts {
             .flatMap(line -> line.cell().steps().stream())
             .max(Long::compare)
             .orElse(1L);
-    Function<Cell, Map<Long, double[]>> samples = cell -> overSteps.samples().apply(cell, lastStep);
+    List<Cell> cells = answer.lines().stream().map(Answer.Line::cell).toList();
+    Map<String, ScoreCurve> byRole =
+        score.note().flatMap(note -> note.curvesByRole(cells)).orElse(Map.of("", overSteps));
+    boolean isSplit = byRole.size() > 1;
     Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();
     List<List<String>> rows = new ArrayList<>();
     for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
       YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
       panels.put(group.getKey(), curves);
       for (String value : answer.values(axis)) {
-        YIntervalSeries curve = new YIntervalSeries(Setting.EMPTY.with(axis, value).toString());
         Optional<Cell> cell = Answer.find(group.getValue(), axis, value).map(Answer.Line::cell);
-        for (Map.Entry<Long, double[]> point : cell.map(samples).orElse(Map.of()).entrySet()) {
-          add(curve, point.getKey().doubleValue(), point.getValue(), score, answer.style());
-          List<String> row =
-              new ArrayList<>(cell.get().setting().only(answer.axes()).values().values());
-          row.add(point.getKey().toString());
-          row.addAll(answer.style().cells(point.getValue()));
-          rows.add(row);
-        }
-        curves.addSeries(curve);
+        byRole.forEach((role, ofRole) -> {
+          String name = Setting.EMPTY.with(axis, value) + (isSplit ? ", " + role : "");
+          YIntervalSeries curve = new YIntervalSeries(name);
+          Map<Long, double[]> points =
+              cell.map(found -> ofRole.samples().apply(found, lastStep)).orElse(Map.of());
+          points.forEach((step, samples) -> {
+            add(curve, step.doubleValue(), samples, score, answer.style());
+            List<String> row =
+                new ArrayList<>(cell.get().setting().only(answer.axes()).values().values());
+            if (isSplit) {
+              row.add(role);
+            }
+            row.add(step.toString());
+            row.addAll(answer.style().cells(samples));
+            rows.add(row);
+          });
+          curves.addSeries(curve);
+        });
       }
     }
     if (score.metric().isEmpty() && !rows.isEmpty()) {
@@ -167,7 +177,9 @@ final class Charts {
           return Figure.of(title, grid(drawn), below);
         };
     Stream<String> numbers =
-        Stream.concat(Stream.of("step"), answer.style().columns("mean").stream());
+        Stream.concat(
+            isSplit ? Stream.of("workers", "step") : Stream.of("step"),
+            answer.style().columns("mean").stream());
     return new Chart(
         title, figure, new TextTable(Tables.row(Answer.names(answer.axes()), numbers), rows));
   }

@@ -1,6 +1,7 @@
 package dev.garrison.compare.sweep.results;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
@@ -10,8 +11,10 @@ import dev.garrison.results.records.Point;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A metric like {@code note:trust,workers:byzantine}: the mean of what a plugin noted in a run.
@@ -62,6 +65,34 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
         Optional.of(ScoreCurve.smoothed(label(), this::points)));
   }
 
+  /**
+   * Returns the curves of the honest and of the Byzantine workers by these names, since one mean
+   * would hide how they differ. Empty if the metric names its workers, or no run has both.
+   */
+  Optional<Map<String, ScoreCurve>> curvesByRole(List<Cell> cells) {
+    Stream<NoteSummary> notes =
+        cells.stream()
+            .flatMap(cell -> cell.runs().values().stream())
+            .map(run -> read(run, run.result().step()));
+    if (workers != Workers.ALL
+        || notes.noneMatch(note -> note.has(Workers.HONEST) && note.has(Workers.BYZANTINE))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ImmutableMap.of(
+            "honest",
+            ScoreCurve.smoothed(name, this::honestPoints),
+            "Byzantine",
+            ScoreCurve.smoothed(
+                name, (run, lastStep) -> means(read(run, lastStep), Workers.BYZANTINE))));
+  }
+
+  /** Another rule may note one number for the whole step under the same name. */
+  private List<Point> honestPoints(FinishedRun run, long lastStep) {
+    NoteSummary note = read(run, lastStep);
+    return means(note, note.has(Workers.BYZANTINE) ? Workers.HONEST : Workers.ALL);
+  }
+
   String label() {
     return switch (workers) {
       case ALL -> name;
@@ -90,7 +121,11 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
   }
 
   private List<Point> points(FinishedRun run, long lastStep) {
-    return read(run, lastStep).points(workers, DoubleSummaryStatistics::getAverage);
+    return means(read(run, lastStep), workers);
+  }
+
+  private static List<Point> means(NoteSummary note, Workers whose) {
+    return note.points(whose, DoubleSummaryStatistics::getAverage);
   }
 
   /**
