@@ -158,7 +158,10 @@ public record RedTeamRequest(
                 Sets.union(RedTeamOptions.SYNTAX.names(), RedTeamOptions.REFUSED.keySet()),
                 PER_RUN));
     // Evaluate by steps, not by time: the best accuracy must not depend on the machine's load.
-    return Flags.EVALUATION_PERIOD.isGiven(arguments)
+    // A negative number of steps alone means the first and the last model, as in a single run.
+    boolean onlyEnds =
+        Flags.EVALUATION_DELTA.find(arguments).filter(delta -> delta < 0).isPresent();
+    return onlyEnds || Flags.EVALUATION_PERIOD.isGiven(arguments)
         ? shared
         : shared
             .with(Flags.EVALUATION_PERIOD.name(), -1)
