@@ -301,3 +301,51 @@ def test_the_example_draws_its_figures(start):
         source = source.replace(full, short)
     finish(start(sys.executable, "-c", source))
     assert len(numbers(Path("grid/grid-curves.pdf"))) == 27 and Path("liars.pdf").exists()
+
+
+@long
+def test_a_killed_comparison_leaves_no_data_behind(start, monkeypatch, tmp_path):
+    (scratch := tmp_path / "scratch").mkdir()
+    monkeypatch.setenv("TMPDIR", str(scratch))
+    script = start(sys.executable, "-c", SCRIPT, 2, "long", 10**8)
+    read_until(script, "^Checking")
+    script.kill()
+    # The pipe ends when the other processes have ended too
+    script.stdout.read()
+    assert [*scratch.glob("garrison-*")] == []
+
+
+UNPACKED = """
+import contextlib, pathlib, sys, torch
+from torch import backends as b
+from garrison._simulations import parcel, teams
+
+if sys.argv[1] == "pack":
+    b.cuda.enable_flash_sdp(False)
+    b.cuda.allow_fp16_bf16_reduction_math_sdp(True)
+    b.cuda.matmul.allow_bf16_reduced_precision_reduction = False, False
+    b.mha.set_fastpath_enabled(False)
+    b.mkldnn.conv.fp32_precision = b.mkldnn.rnn.fp32_precision = "bf16"
+    b.mkldnn.deterministic = True
+    torch.set_flush_denormal(True)
+    parcel.pack(teams.Study(None, None, [], False), pathlib.Path("study"))
+else:
+    parcel.unpack(pathlib.Path("study"), contextlib.ExitStack())
+print(
+    b.cuda.flash_sdp_enabled(), b.cuda.fp16_bf16_reduction_math_sdp_allowed(),
+    b.cuda.matmul.allow_bf16_reduced_precision_reduction_split_k, b.mha.get_fastpath_enabled(),
+    b.mkldnn.conv.fp32_precision, b.mkldnn.rnn.fp32_precision, b.mkldnn.deterministic,
+    (torch.tensor(1e-30) * 1e-10).item(),
+)
+"""
+
+
+def test_another_process_takes_over_the_kernels_and_their_precision(start):
+    ours, theirs = (finish(start(sys.executable, "-c", UNPACKED, verb)) for verb in ("pack", "no"))
+    assert theirs == ours == "False True False False bf16 bf16 True 0.0\n"
+
+
+def test_without_evaluations_on_the_way_the_history_has_the_first_and_the_last():
+    options = SHORT | {"evaluation_delta": -1, "f": 1, "lr": 0.5}
+    found = compare(net(), SETS, cross_entropy, **options, defences=["median"])
+    assert [row["step"] for row in found.history] == [0, 6, 0, 6]

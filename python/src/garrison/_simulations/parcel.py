@@ -1,10 +1,8 @@
 """Takes a comparison's model, data and code to another process, so that it computes alike there."""
 
-import functools
 import pickle
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, suppress
-from operator import attrgetter
+from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -16,27 +14,7 @@ from garrison._errors import GarrisonError
 from garrison._simulations.reach import Reach
 from garrison._simulations.task_code import count_as, stored_hash
 from garrison._simulations.teams import Study
-
-
-def _flag(holder: str, name: str) -> tuple[Callable[[], Any], Callable[[Any], Any]]:
-    owner = attrgetter(holder)(torch)
-    return functools.partial(getattr, owner, name), functools.partial(setattr, owner, name)
-
-
-# How to read and write PyTorch's global settings that change results
-_SETTINGS: list[tuple[Callable[[], Any], Callable[[Any], Any]]] = [
-    (torch.get_num_threads, torch.set_num_threads),
-    (torch.get_default_dtype, torch.set_default_dtype),
-    (torch.get_default_device, torch.set_default_device),
-    (torch.get_deterministic_debug_mode, torch.set_deterministic_debug_mode),
-    (torch.get_float32_matmul_precision, torch.set_float32_matmul_precision),
-    *(_flag("backends.cudnn", k) for k in ("enabled", "benchmark", "deterministic", "allow_tf32")),
-    _flag("backends.mkldnn", "enabled"),
-    *(
-        _flag(f"backends{part}", "fp32_precision")
-        for part in ("", ".cuda.matmul", ".cudnn.conv", ".cudnn.rnn", ".mkldnn.matmul")
-    ),
-]
+from garrison._simulations.torch_settings import apply_settings, read_settings
 
 
 class _Parcel(NamedTuple):
@@ -66,7 +44,8 @@ def pack(study: Study, file: Path) -> None:
         hashes = [(_Portable(part, own).hash, stored_hash(Reach(part, own))) for _, part in parts]
         casts = {k: torch.get_autocast_dtype(k) for k in ("cpu", "cuda")}
         autocast = {k: dtype for k, dtype in casts.items() if torch.is_autocast_enabled(k)}
-        parcel = _Parcel(study, hashes, _settings(), autocast, torch.is_autocast_cache_enabled())
+        caches_casts = torch.is_autocast_cache_enabled()
+        parcel = _Parcel(study, hashes, read_settings(), autocast, caches_casts)
         try:
             _save(parcel, file)
         except OSError as error:
@@ -88,9 +67,7 @@ def unpack(file: Path, contexts: ExitStack) -> Study:
             f"processes: another process cannot load your code or data ({type(error).__name__}:"
             f" {error}); define it in the script or in a module on sys.path, or give processes=1"
         ) from error
-    for number, value in parcel.settings.items():
-        if _settings().get(number) != value:
-            _SETTINGS[number][1](value)
+    apply_settings(parcel.settings)
     for device, dtype in parcel.autocast.items():
         contexts.enter_context(torch.autocast(device, dtype, cache_enabled=parcel.caches_casts))
     own = _ids(parcel.study.model)
@@ -108,15 +85,6 @@ def unpack(file: Path, contexts: ExitStack) -> Study:
 def _save(value: Any, file: Path) -> None:
     """Unlike a plain pickle, this stores the memory that several tensors share only once."""
     torch.save(value, file, pickle_module=cloudpickle, pickle_protocol=pickle.HIGHEST_PROTOCOL)
-
-
-def _settings() -> dict[int, Any]:
-    found = {}
-    for number, (read, _) in enumerate(_SETTINGS):
-        # PyTorch refuses to read its older flags for TF32 once the newer ones have been set
-        with suppress(RuntimeError):
-            found[number] = read()
-    return found
 
 
 def _arguments(study: Study) -> list[tuple[str, Any]]:

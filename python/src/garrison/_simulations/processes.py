@@ -10,7 +10,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from multiprocessing.connection import Connection, Pipe, wait
 from pathlib import Path
 from typing import Any
@@ -34,25 +34,23 @@ class Processes:
 
     def __init__(self, study: Study, count: int) -> None:
         self._children: dict[Connection, subprocess.Popen[bytes]] = {}
-        with ExitStack() as resources:
-            folder = resources.enter_context(tempfile.TemporaryDirectory(prefix="garrison-"))
+        with ExitStack() as resources, _nameless_file(1 + count) as (ours, *theirs):
             resources.callback(self._end_children)
-            file = Path(folder, "study.pt")
-            pack(study, file)
+            pack(study, _path(ours))
             common = _waiting_policy(count) | os.environ
-            for number in range(count):
-                self._start(file, common | _cards(study.model, number))
+            for number, descriptor in enumerate(theirs):
+                self._start(descriptor, common | _cards(study.model, number))
             self._resources = resources.pop_all()
 
-    def _start(self, file: Path, variables: dict[str, str]) -> None:
+    def _start(self, parcel: int, variables: dict[str, str]) -> None:
         ours, theirs = Pipe()
         with theirs:
             path = json.dumps([*map(str, sys.path)])
             self._children[ours] = subprocess.Popen(
-                [sys.executable, "-P", "-c", _MAIN, path, str(file), str(theirs.fileno())],
+                [sys.executable, "-P", "-c", _MAIN, path, _path(parcel), str(theirs.fileno())],
                 env=variables,
                 stdin=subprocess.PIPE,
-                pass_fds=[theirs.fileno()],
+                pass_fds=[parcel, theirs.fileno()],
                 start_new_session=True,
             )
 
@@ -99,6 +97,23 @@ class Processes:
             for process in self._children.values():
                 process.kill()
                 process.wait()
+
+
+@contextmanager
+def _nameless_file(count: int) -> Iterator[list[int]]:
+    """Yields descriptors of a temporary file, each with its own position.
+
+    The system deletes the file when the last one is closed, even if all processes are killed.
+    """
+    with ExitStack() as opened:
+        with tempfile.NamedTemporaryFile(prefix="garrison-") as named:
+            files = [opened.enter_context(open(named.name, "r+b")) for _ in range(count)]
+        yield [file.fileno() for file in files]
+
+
+def _path(descriptor: int) -> Path:
+    """PyTorch maps a file into memory only by a path."""
+    return Path(f"/dev/fd/{descriptor}")
 
 
 def _waiting_policy(count: int) -> dict[str, str]:
