@@ -50,6 +50,6 @@ def test_a_run_with_a_client_is_not_told_to_balance_its_classes(capsys):
 
 @pytest.mark.long
 def test_advise_does_not_balance_a_clients_classes():
-    options = {"nb_workers": 3, "f": 1, "max_step": 2, "seeds": 1, "attack": "reverse", "lr": 1}
+    options = {"nb_workers": 3, "f": 1, "max_step": 2, "seeds": 1, "lr": 1}
     advice = advise(*rare_class(), client=client, defences=["median"], **options)
     assert "median" in [row["defence"] for row in advice.ranking]
