@@ -45,7 +45,7 @@ record DeviceNeed(long rows, long others) {
     long firstHistory = MemoryNeed.keptVectors(defence, heard) - MemoryNeed.keptVectors(defence, 0);
     long certain = model + (1 + memories) * heard + firstHistory + 1;
 
-    long history = MemoryNeed.keptVectors(defence, plan.settings().count());
+    long history = MemoryNeed.keptVectors(defence, MemoryNeed.heardInRun(config));
     // Each stage keeps its rows, and one stage at a time rewrites them
     int stages = config.preAggregators().size();
     long ofStages = stages == 0 ? 0 : (stages + 1L) * participants;

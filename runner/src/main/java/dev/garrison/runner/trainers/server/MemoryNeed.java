@@ -18,6 +18,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.traits.Graphless;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Machine;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
@@ -70,7 +71,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     MemoryNeed here =
         space.isHeap() ? of(parts, plan, codec, defence) : besideDevice(parts, plan, defence);
     if (!(parts.replica().space() instanceof DeviceSpace<?> device)) {
-      return here.check();
+      return here.check().map(warning -> warning + historyRemark(parts.sending(), defence));
     }
     DeviceNeed there = DeviceNeed.of(parts, plan, defence, space);
     OptionalLong own = device.device().memory();
@@ -78,7 +79,27 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     long tensors = here.tensors + (own.isPresent() ? 0 : there.total());
     Optional<String> ofMachine =
         new MemoryNeed(here.rows, here.batches, here.others, tensors).check();
-    return ofDevice.or(() -> ofMachine);
+    return ofDevice
+        .or(() -> ofMachine)
+        .map(warning -> warning + historyRemark(parts.sending(), defence));
+  }
+
+  /** Explains a need that grows beyond the workers of a step; empty if the defence's does not. */
+  private static String historyRemark(RunConfig config, Aggregator defence) {
+    long ofStep = keptVectors(defence, config.rounds().participants());
+    return keptVectors(defence, heardInRun(config)) > ofStep
+        ? "; this defence keeps a vector for each worker that has taken part, and a rule like caf keeps none"
+        : "";
+  }
+
+  /** The most workers that take part in the requested steps. */
+  static int heardInRun(RunConfig config) {
+    int workers = config.population().workers();
+    long steps = Math.max(config.maxSteps(), config.resuming().untilStep());
+    if (steps <= 0 || config.isGiven(Flags.MAX_EPOCH) || config.arrivals().isPresent()) {
+      return workers;
+    }
+    return (int) Math.min(workers, Math.min(workers, steps) * config.rounds().participants());
   }
 
   /** Estimates this machine's part of a run whose rows lie on a device. */
@@ -97,7 +118,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     // The state comes here only for a checkpoint, which stays while the next one is taken
     boolean saving = config.checkpoint().isEnabled();
     long momenta = saving ? plan.update().memories().size() * computing * vector : 0;
-    long history = saving ? keptVectors(defence, settings.count()) * vector : 0;
+    long history = saving ? keptVectors(defence, heardInRun(config)) * vector : 0;
     long ofAttacks = WorkerAttacks.keptByAll(parts, settings) * vector;
     Aggregator rule = defence instanceof Pipeline all ? all.rule() : defence;
     long copies = rule instanceof RowRule ? 0 : config.rounds().participants() * vector;
@@ -165,7 +186,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     long local = config.rounds().localSteps() > 0 ? lanes * vector : 0;
     int fused = defence instanceof Pipeline pipeline && pipeline.isFused() ? 1 : 0;
     long evaluation = evaluated * example;
-    long history = keptVectors(defence, settings.count()) * vector;
+    long history = keptVectors(defence, heardInRun(config)) * vector;
     // Under sampling, or with late workers, a short run may never hear them all
     int heard =
         config.arrivals().isPresent()
