@@ -130,7 +130,7 @@ class ChosenTriggersTest {
   private static double success(String attack) {
     String words =
         LEAST.replace("--processes 1 --no-control", "--dataset digits --seed 1 --checkpoint-dir -")
-            + "--nb-real-byz-workers 2 --attacker-data copied "
+            + "--nb-real-byz-workers 2 --attacker-data own "
             + attack;
     RunConfig config = RunConfig.of(Arguments.parse(CommandLineOptions.all(), words.split(" +")));
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of());

@@ -163,7 +163,7 @@ class PaperOutputTest {
     }
     assertTrue(outcome.err().matches("(?s)caption: .*trust.*over the seeds.*"), outcome.err());
     String svg = Files.readString(root.resolve("f.svg"));
-    assertTrue(svg.contains(">x<"));
+    assertTrue(svg.contains(kind.equals("map") ? ">x<" : ">x, honest<"));
     assertFalse(svg.contains("Mean trust") || svg.contains("seeds"));
   }
 
