@@ -195,20 +195,22 @@ def four_shards(targets):
 
 
 @pytest.mark.parametrize(
-    "data, partition, holding",
+    "data, partition, attacker_data, holding",
     [
-        (TEST, sorted_shards, "no data"),
-        pytest.param(TEST, four_shards, "data", marks=long),
-        pytest.param(SETS[:4], None, "data", marks=long),
+        (TEST, sorted_shards, None, "data"),
+        pytest.param(TEST, sorted_shards, "copied", "no data", marks=long),
+        pytest.param(TEST, four_shards, None, "data", marks=long),
+        pytest.param(SETS[:4], None, None, "data", marks=long),
     ],
 )
-def test_no_attack_changes_the_honest_workers_examples(data, partition, holding):
+def test_no_attack_changes_the_honest_workers_examples(data, partition, attacker_data, holding):
     found = redteam(
         net(),
         data,
         cross_entropy,
         **USUAL,
         partition=partition,
+        attacker_data=attacker_data,
         nb_workers=4,
         aggregator="average-nan",
         attacks="none,little,z:0,nan,silent",

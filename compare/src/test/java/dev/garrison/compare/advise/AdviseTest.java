@@ -247,7 +247,7 @@ class AdviseTest {
         List.of("defence .* halts training", "median +[1-9].* silent", "average-nan .* -", ">>>>"),
         advice.out().lines().map(String::strip).toList());
     assertTrue(advice.out().contains("best defence, silent halts training"), advice.out());
-    assertTrue(advice.out().contains("The attackers hold no data of their own"), advice.out());
+    assertTrue(advice.out().contains("The attackers hold data of their own"), advice.out());
     assertEquals(
         1,
         advice.out().lines().filter(line -> line.matches("Warning: step . is skipped.*")).count(),
