@@ -7,7 +7,7 @@ from garrison._errors import GarrisonError
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
 RUN = 10
 SCHEMA = 7
-OUTCOME = 4
+OUTCOME = 5
 DIGESTS = 1
 COMPARISON = 1
 HOME = 4

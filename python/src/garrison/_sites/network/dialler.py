@@ -65,8 +65,8 @@ class Dialler:
                 raise GarrisonError(f"{details}; check the server, or raise max_wait")
             if rehearsal_is_over():
                 raise GarrisonError(
-                    "the run ended without this site; leave --min-sites and --step-timeout to the"
-                    " rehearsal, so that it waits for every site"
+                    "the run ended without this site; leave out --min-sites and --step-timeout, so"
+                    " that the rehearsal waits for every site"
                 )
             if wait == _FIRST_WAIT or details != said:
                 said = details

@@ -8,6 +8,9 @@ import java.time.Duration;
  * @param length positive
  */
 public record FixedTimeout(Duration length) implements StepTimeout {
+  /** The default for sites, and for nodes with shards: nobody else has their rows. */
+  public static final Duration FOR_OWNERS = Duration.ofHours(1);
+
   /** 100 years; in nanoseconds, it can be added to the clock without overflowing a long. */
   private static final Duration FOREVER = Duration.ofDays(36_500);
 

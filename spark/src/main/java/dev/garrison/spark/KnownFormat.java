@@ -10,7 +10,7 @@ enum KnownFormat {
   INDEX("spark.json", 1),
   RUN("run.json", 10),
   SCHEMA("schema.json", 7),
-  OUTCOME("outcome.json", 4);
+  OUTCOME("outcome.json", 5);
 
   final String file;
   final int latest;

@@ -51,7 +51,10 @@ final class PendingAnswers {
     lock.unlock();
   }
 
-  /** A worker has finished the step, with or without a proposal. */
+  /**
+   * A worker has finished the step, with or without a proposal. If awaited, it is then {@link
+   * #lost}.
+   */
   void settled(boolean proposal) {
     lock.lock();
     proposals += proposal ? 1 : 0;
@@ -60,7 +63,6 @@ final class PendingAnswers {
       poked = true;
       change.signalAll();
     }
-    lost();
     lock.unlock();
   }
 

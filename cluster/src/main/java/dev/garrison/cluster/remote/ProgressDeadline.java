@@ -7,16 +7,23 @@ import java.time.Duration;
 /** A deadline that moves on while bytes arrive at the rate of a {@link SlowLink}. One thread. */
 final class ProgressDeadline {
   /** The longest pause. Bytes count only when their frame is whole. */
-  private static final long PAUSE =
+  static final long PAUSE =
       Duration.ofSeconds(10).plus(SlowLink.time(FrameMarshaller.LONGEST)).toNanos();
 
+  private final long pause;
   private long end;
   private long counted;
   private boolean frozen;
 
   /** Starts at a time of {@link System#nanoTime}. */
   ProgressDeadline(long now) {
-    end = now + PAUSE;
+    this(now, PAUSE);
+  }
+
+  /** The same with another longest pause, in nanoseconds. */
+  ProgressDeadline(long now, long pause) {
+    this.pause = pause;
+    end = now + pause;
   }
 
   /** Keeps the deadline where it is, at most one pause away. */
@@ -34,7 +41,7 @@ final class ProgressDeadline {
     if (!frozen) {
       long left = end - now + SlowLink.time(bytes).minus(SlowLink.time(counted)).toNanos();
       counted = bytes;
-      end = now + (excused ? PAUSE : Math.min(PAUSE, left));
+      end = now + (excused ? pause : Math.min(pause, left));
     }
     return end - now < 0;
   }

@@ -44,6 +44,7 @@ final class ProposalReceiver {
   private final PendingAnswers board;
   private final Optional<DatagramAssembler> datagrams;
   private final ResponseTimer timer = new ResponseTimer();
+  private final WaitAllowance allowance = new WaitAllowance();
   private State state = State.FREE;
   private long asked = -1;
 
@@ -58,6 +59,15 @@ final class ProposalReceiver {
 
   /** Whether values have come that no request explains, and that no answer has followed yet. */
   private boolean hasStrayValues;
+
+  /** Whether the board counts the worker. A step asks one that has overrun, but does not wait. */
+  private boolean awaited;
+
+  /** The nanoseconds for which the current step waited for the worker, once it has stopped. */
+  private OptionalLong awaitedFor = OptionalLong.empty();
+
+  /** The nanoseconds that the allowance has paid for the latest request. */
+  private long charged;
 
   private Payload row;
   private int next;
@@ -115,6 +125,63 @@ final class ProposalReceiver {
    */
   synchronized void begin(boolean included) {
     settled = !included;
+    awaitedFor = OptionalLong.empty();
+  }
+
+  synchronized boolean isAwaited() {
+    return awaited;
+  }
+
+  synchronized OptionalLong awaitedFor() {
+    return awaitedFor;
+  }
+
+  synchronized boolean hasOverrun() {
+    return allowance.hasOverrun();
+  }
+
+  /** Stops waiting for the worker until it proposes in time. */
+  synchronized void suspend() {
+    allowance.exhaust();
+    stopAwaiting();
+  }
+
+  synchronized void limitWaits(long nanos) {
+    allowance.limitTo(nanos);
+  }
+
+  synchronized void restoreAllowance() {
+    allowance.restore();
+  }
+
+  /**
+   * Charges a wait that began while the worker was awaited, unless its proposal has come since.
+   * Returns true if it has now overrun the limit, which ends the wait for it. Takes nanoseconds.
+   */
+  synchronized boolean chargeWait(long waited) {
+    if (state == State.ANSWERED) {
+      return false;
+    }
+    long own = awaited ? waited : Math.clamp(awaitedFor.orElse(0) - charged, 0, waited);
+    charged += own;
+    boolean overruns = allowance.charge(own);
+    if (overruns) {
+      stopAwaiting();
+    }
+    return overruns;
+  }
+
+  private void stopAwaiting() {
+    if (awaited) {
+      awaited = false;
+      awaitedFor = OptionalLong.of(timer.elapsed());
+      board.lost();
+    }
+  }
+
+  /** Whether the worker was asked for the current step, and its proposal may still come. */
+  synchronized boolean isPending() {
+    return state == State.AWAITED || state == State.ARRIVING;
   }
 
   /** Whether the worker can be asked: it is free and has not answered this step. */
@@ -158,7 +225,11 @@ final class ProposalReceiver {
     datagrams.ifPresent(some -> some.expect(step, row));
     backup.asked(step);
     timer.start();
-    board.asked();
+    charged = 0;
+    awaited = !allowance.hasOverrun();
+    if (awaited) {
+      board.asked();
+    }
   }
 
   /**
@@ -253,6 +324,9 @@ final class ProposalReceiver {
     if (sent || !isOverdue(step)) {
       tallies.late(worker);
     }
+    if (sent && isOverdue(step)) {
+      allowance.proposed(timer.elapsed());
+    }
     // A worker that names a later step confuses two: the right answer will not come.
     if (step >= asked && state == State.OVERDUE) {
       if (awaitsLateRow()) {
@@ -336,10 +410,7 @@ final class ProposalReceiver {
    * late.
    */
   synchronized Optional<WorkerResult> take() {
-    boolean waitedFor = state == State.AWAITED || state == State.ARRIVING;
-    if (waitedFor) {
-      board.lost();
-    }
+    stopAwaiting();
     if (state == State.AWAITED) {
       if (datagrams.isPresent() || !backup.needsEveryRow()) {
         missRow();
@@ -382,9 +453,7 @@ final class ProposalReceiver {
 
   /** Ends a step that is discarded, and drops its proposal. */
   synchronized void abandon() {
-    if (state == State.AWAITED || state == State.ARRIVING) {
-      board.lost();
-    }
+    stopAwaiting();
     if (row != null && !awaitsLateRow()) {
       missRow();
       state = state == State.AWAITED ? State.OVERDUE : State.FREE;
@@ -421,7 +490,7 @@ final class ProposalReceiver {
       giveUpRow();
       spoiled = OptionalLong.of(asked);
       state = State.FREE;
-      board.lost();
+      stopAwaiting();
     } else if (state == State.OVERDUE) {
       if (awaitsLateRow()) {
         giveUpRow();
@@ -449,7 +518,11 @@ final class ProposalReceiver {
     }
     settled = true;
     timer.stop();
+    if (proposal) {
+      allowance.proposed(timer.elapsed());
+    }
     board.settled(proposal);
+    stopAwaiting();
   }
 
   /** Gives up a row that the worker may have added to its momentum. */

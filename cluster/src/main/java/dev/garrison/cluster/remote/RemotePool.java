@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Workers on other machines: of m nodes, node w mod m hosts logical worker w. The pool dials the
@@ -53,6 +54,7 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   private final ServerClock clock = new ServerClock(Ticker.systemTicker());
   private final Readiness readiness;
   private boolean skipsDeclined;
+  private Optional<OwnerWaits> owners = Optional.empty();
 
   /**
    * Dials all nodes in the background.
@@ -158,6 +160,28 @@ public final class RemotePool implements WorkerPool, RestoringPool {
     skipsDeclined = true;
   }
 
+  /**
+   * Says that each worker has data that no other has, so that the timeout is likely to be long. A
+   * worker that overruns it is then not awaited again until it answers in time, even if it connects
+   * anew.
+   *
+   * @param paceListener is told after each synchronous step who sets the pace, if anybody does
+   */
+  public void awaitAsOwners(Consumer<Optional<String>> paceListener) {
+    owners = Optional.of(new OwnerWaits(links, paceListener));
+    steps.accountTo(owners.get());
+  }
+
+  /** Treats a worker as if it had overrun the timeout; see {@link #awaitAsOwners}. Any thread. */
+  public void suspend(int worker) {
+    workers.reception(worker).ifPresent(ProposalReceiver::suspend);
+  }
+
+  /** Shortens the time for which a checkpoint waits for a state that does not move. */
+  public void limitStatePause(Duration limit) {
+    memories.limitPause(limit);
+  }
+
   /** Changes the number of running averages in a proposal, while no site is connected. */
   public void expectAverages(int size) {
     workers.receptions().forEach(one -> one.expectAverages(size));
@@ -253,6 +277,7 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   public void forget(int worker) {
     workers.reception(worker).flatMap(ProposalReceiver::takeArrived).ifPresent(workers::drop);
     workers.reception(worker).ifPresent(one -> one.backup().restore(Map.of()));
+    owners.ifPresent(waits -> waits.forget(worker));
   }
 
   @Override

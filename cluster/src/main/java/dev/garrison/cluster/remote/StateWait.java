@@ -22,10 +22,15 @@ final class StateWait {
 
   /** Starts the wait in a run where up to so many workers lie. */
   StateWait(long now, int byzantine) {
+    this(now, byzantine, ProgressDeadline.PAUSE);
+  }
+
+  /** The same with another longest pause, in nanoseconds. */
+  StateWait(long now, int byzantine, long pause) {
     this.start = now;
     this.lastDelivery = now;
     this.byzantine = byzantine;
-    this.progress = new ProgressDeadline(now);
+    this.progress = new ProgressDeadline(now, pause);
   }
 
   /** Notes that the whole state of so many workers has arrived. */

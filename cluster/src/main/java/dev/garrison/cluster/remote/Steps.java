@@ -12,6 +12,9 @@ interface Steps {
    */
   StepResults step(StepRequest request, ParameterUpdate announcement, boolean skipsDeclined);
 
+  /** Has steps account for their waits. Those that wait for no particular worker ignore it. */
+  default void accountTo(OwnerWaits owners) {}
+
   /** How many steps old the worker's latest proposal was. */
   default long staleness(int worker) {
     return 0;

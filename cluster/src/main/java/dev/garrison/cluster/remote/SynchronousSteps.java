@@ -12,6 +12,7 @@ import dev.garrison.cluster.WorkerResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -20,6 +21,9 @@ import org.apache.logging.log4j.Logger;
  * A step ends when all workers asked have answered, or at its timeout if there are enough
  * proposals. With fewer it continues, and nodes that reconnect are asked for it too. Sites that
  * answered without a proposal are asked again.
+ *
+ * <p>With {@link OwnerWaits}, a step does not wait for a worker that has overrun the timeout, and a
+ * stop request discards the step rather than leave out a worker that is still in time.
  *
  * <p>Nodes are asked by a {@link Timetable}. Sites and auditors are asked at once.
  */
@@ -38,6 +42,8 @@ final class SynchronousSteps implements Steps {
   private final BooleanSupplier stopAsked;
   private final Optional<Duration> longestWait;
   private final Ticker clock;
+
+  private Optional<OwnerWaits> owners = Optional.empty();
 
   /** How long half of the workers took in the latest step that asked all nodes at once. */
   private Duration responseAtOnce = Duration.ZERO;
@@ -60,12 +66,18 @@ final class SynchronousSteps implements Steps {
   }
 
   @Override
+  public void accountTo(OwnerWaits waits) {
+    owners = Optional.of(waits);
+  }
+
+  @Override
   public StepResults step(
       StepRequest request, ParameterUpdate announcement, boolean skipsDeclined) {
     long step = request.step();
     int least = workers.unforged(request, needed);
     MedianResponseTime half = workers.begin(request);
     long most = timeout.now().toNanos();
+    owners.ifPresent(waits -> waits.beginStep(most));
     workers.askIdle(announcement);
     List<StepRequests.Request> toSend = workers.requests(announcement);
     boolean usesTimetable = !request.work().isAudit() && !hasSites();
@@ -74,6 +86,9 @@ final class SynchronousSteps implements Steps {
     requests.send(toSend, stopAsked);
     longSteps.beginAgain();
     boolean inTime = awaitAnswers(step, most, requests, least) && !requests.anyExpired();
+    if (stopAsked.getAsBoolean() && !awaitedOwners().isEmpty()) {
+      return nothing();
+    }
     StepTiming timing = requests.timing();
     if (usesTimetable && inTime) {
       timetable.finished(timing);
@@ -123,12 +138,20 @@ final class SynchronousSteps implements Steps {
    * since they cannot train meanwhile.
    */
   private boolean awaitAnswers(long step, long nanos, StepRequests requests, int least) {
-    long end = clock.read() + nanos;
+    long charged = clock.read();
+    long end = charged + nanos;
     boolean stopping = false;
     boolean all = false;
-    while (!all && end - clock.read() > 0) {
-      long left = Math.min(Readiness.GLANCE.toNanos(), end - clock.read());
+    while (!all && end - charged > 0) {
+      Set<ProposalReceiver> awaited = awaitedOwners();
+      long left = Math.min(Readiness.GLANCE.toNanos(), end - charged);
       all = workers.board().awaitAll(Duration.ofNanos(requests.untilNextDeadline(left)));
+      long now = clock.read();
+      boolean isPaused = !all && !stopping && areMostScoring();
+      if (owners.isPresent() && !isPaused) {
+        owners.get().charge(awaited, now - charged);
+      }
+      charged = now;
       if (!all && workers.board().proposals() >= least) {
         requests.expireOverdue();
       }
@@ -138,14 +161,19 @@ final class SynchronousSteps implements Steps {
       if (!stopping && stopAsked.getAsBoolean()) {
         stopping = true;
         end = Math.min(end, clock.read() + STOP_WITHIN.toNanos());
-      } else if (!all && !stopping && areMostScoring()) {
-        end = clock.read() + nanos;
+      } else if (isPaused) {
+        end = now + nanos;
       }
     }
+    all &= workers.receptions().stream().noneMatch(ProposalReceiver::isPending);
     if (!all) {
       workers.receptions().forEach(ProposalReceiver::stopAwaitingDatagrams);
     }
     return all;
+  }
+
+  private Set<ProposalReceiver> awaitedOwners() {
+    return owners.map(OwnerWaits::awaited).orElse(Set.of());
   }
 
   private boolean hasSites() {
@@ -182,6 +210,9 @@ final class SynchronousSteps implements Steps {
       } else if (request.includes(reception.worker())) {
         workers.tallies().missing(reception.worker());
       }
+    }
+    if (!request.work().isAudit()) {
+      owners.ifPresent(OwnerWaits::endStep);
     }
     return workers.results(answers.build());
   }

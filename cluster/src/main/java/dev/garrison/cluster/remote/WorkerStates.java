@@ -10,6 +10,7 @@ import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ final class WorkerStates {
   private final Map<Integer, StateLimit> attackers = new HashMap<>();
   private final Map<NodeLink, DelayAccount> delays = new HashMap<>();
   private int byzantine;
+  private long pause = ProgressDeadline.PAUSE;
   private boolean isEnding;
   private boolean hasCollectedLast;
   private long request;
@@ -84,6 +86,11 @@ final class WorkerStates {
     byzantine = workers;
   }
 
+  /** As {@link RemotePool#limitStatePause}. */
+  void limitPause(Duration limit) {
+    pause = Math.min(pause, limit.toNanos());
+  }
+
   /** As {@link RestoringPool#expectLastState}. */
   void expectLast() {
     isEnding = true;
@@ -103,7 +110,7 @@ final class WorkerStates {
     for (NodeLink link : links) {
       if (delaysOf(link).skips(System.nanoTime(), isLast)) {
         skippedWorkers += link.receptions().size();
-      } else if (link.receptions().values().stream().allMatch(ProposalReceiver::isFree)) {
+      } else if (link.receptions().values().stream().allMatch(WorkerStates::canBeAsked)) {
         long sent = link.traffic().sent();
         link.askMemory(request, limits(link))
             .ifPresent(receiver -> transfers.add(new Transfer(link, receiver, sent)));
@@ -114,6 +121,10 @@ final class WorkerStates {
     links.forEach(link -> all.putAll(lastOf(link)));
     addMissingMemories(all);
     return all;
+  }
+
+  private static boolean canBeAsked(ProposalReceiver worker) {
+    return worker.isFree() && !worker.hasOverrun();
   }
 
   /**
@@ -164,7 +175,7 @@ final class WorkerStates {
 
   /** Hands the states that arrive in time to the backups, and charges each node its delay. */
   private void receive(List<Transfer> transfers, int skippedWorkers) {
-    StateWait wait = new StateWait(System.nanoTime(), byzantine);
+    StateWait wait = new StateWait(System.nanoTime(), byzantine, pause);
     Map<Transfer, Long> ends = await(transfers, skippedWorkers, wait);
     long now = System.nanoTime();
     for (Transfer transfer : transfers) {

@@ -46,7 +46,7 @@ public enum StoredFormat {
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. */
-  OUTCOME(4),
+  OUTCOME(5),
   /** A run's {@code scores.json}, {@code classes.json} and {@code attack.json}. */
   RUN_RECORDS(1),
   /** The digests of the files of a run or an export. */

@@ -13,6 +13,11 @@ public enum Concern {
     this.label = label;
   }
 
+  /** Whether it makes a worker a suspect. Being slow or away does not. */
+  public boolean isSuspicious() {
+    return this != ABSENT;
+  }
+
   /** Whether an honest worker with unlike data or a bad connection hardly ever causes it. */
   public boolean isFault() {
     return this == OPPOSED_OR_OVERSIZED || this == DEFECTIVE;

@@ -1,6 +1,7 @@
 package dev.garrison.results.suspects;
 
 import com.google.common.base.CaseFormat;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.garrison.core.PluginSpec;
@@ -19,6 +20,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -98,8 +100,11 @@ public final class Suspects {
         proposals.nonFinite(one.stats()).ifPresent(found::add);
       }
       found.addAll(counts.about(one.counts()));
-      scores.about(one, roster.testExamples(one)).ifPresent(found::add);
       away(one, heard).ifPresent(text -> found.add(new Finding(Concern.ABSENT, text)));
+      // Its absence explains why the model does badly on its data
+      if (found.stream().noneMatch(finding -> finding.concern() == Concern.ABSENT)) {
+        scores.about(one, roster.testExamples(one)).ifPresent(found::add);
+      }
       if (found.stream().anyMatch(finding -> finding.concern().isFault())) {
         // A faulty worker is bound to be far away, and to have little influence
         found.removeIf(
@@ -278,8 +283,18 @@ public final class Suspects {
 
   /** A few sentences that name the suspects, the first ones with their evidence. */
   public List<String> lines() {
+    return lines(Concern::isSuspicious);
+  }
+
+  /** The same for those who were only absent. */
+  public List<String> absenceLines() {
+    return lines(concern -> !concern.isSuspicious());
+  }
+
+  private List<String> lines(Predicate<Concern> wanted) {
     ListMultimap<String, String> names = LinkedListMultimap.create();
-    for (Participant one : all()) {
+    for (Participant one :
+        Iterables.filter(all(), worker -> wanted.test(concern(worker).orElseThrow()))) {
       String label = concern(one).orElseThrow().label;
       String full = label + ": " + evidence(one);
       names.put(

@@ -11,6 +11,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.marks.Internal;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.bundled.Shards;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Optimizer;
@@ -125,6 +126,16 @@ public record RunConfig(
   /** Whether real or rehearsed sites hold the examples. */
   public boolean isFederated() {
     return data.holders() != DataOptions.Holders.RUN;
+  }
+
+  /** Whether other processes own the data, as real sites and a cluster's workers with shards do. */
+  @Internal
+  public boolean hasRemoteOwners() {
+    return hasRemoteOwners(sites.isPresent(), cluster.isPresent(), experiment);
+  }
+
+  static boolean hasRemoteOwners(boolean hasSites, boolean hasCluster, PluginSpec experiment) {
+    return hasSites || (hasCluster && experiment.isOneOf(Shards.class));
   }
 
   /** Whether only the sites have the model's code. */

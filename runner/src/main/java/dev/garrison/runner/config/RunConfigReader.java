@@ -114,7 +114,11 @@ final class RunConfigReader {
             peers,
             SitesConfig.read(options),
             arrivals,
-            RuntimeOptions.read(options, remote),
+            RuntimeOptions.read(
+                options,
+                remote,
+                RunConfig.hasRemoteOwners(
+                    HostFlags.SITES.isGiven(options), cluster.isPresent(), experiment)),
             // With the idle arguments, so that the run can warn of them
             all.with(options.without(provisional.given())));
     Circumstance.checkAll(options, experiment, cluster.isPresent());

@@ -40,7 +40,7 @@ public record RuntimeOptions(
     ImmutableList<Path> plugins,
     boolean checksPlugins) {
 
-  static RuntimeOptions read(OptionValues options, boolean cluster) {
+  static RuntimeOptions read(OptionValues options, boolean cluster, boolean owners) {
     Optional<Path> timeline =
         options.all(HostFlags.TRACE.name()).isEmpty()
             ? Optional.empty()
@@ -48,7 +48,7 @@ public record RuntimeOptions(
     return new RuntimeOptions(
         HostFlags.USE_GPU.isGiven(options) || HostFlags.REUSE_GPU.isGiven(options),
         Flags.EVALUATION_WAIT.isGiven(options),
-        StepWait.read(options, cluster),
+        StepWait.read(options, cluster, owners),
         Flags.MAX_WAIT.find(options),
         HostFlags.TRACE.isGiven(options) && timeline.isEmpty(),
         timeline,

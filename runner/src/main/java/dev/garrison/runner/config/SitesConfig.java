@@ -12,7 +12,8 @@ import java.util.Optional;
  *
  * @param folder the federation's
  * @param address where it listens, as it was given
- * @param minSites how many sites it waits for; empty for as many as the rule needs
+ * @param minSites how many sites it waits for; empty for all at the start, and then as many as the
+ *     rule needs
  * @param deliverTo the sites that get a complete run's model, in place of any training
  * @param settings values for the Python sites' own code
  * @param metrics whether Java sites report further scores

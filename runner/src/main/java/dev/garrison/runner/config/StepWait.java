@@ -27,8 +27,10 @@ public record StepWait(String text) {
     }
   }
 
-  static StepWait read(OptionValues options, boolean cluster) {
-    return new StepWait(Flags.STEP_TIMEOUT.find(options).orElse(cluster ? ADAPTIVE : NONE));
+  /** A timeout that follows the faster half suits only workers that can stand in for each other. */
+  static StepWait read(OptionValues options, boolean cluster, boolean owners) {
+    String remote = owners ? Long.toString(FixedTimeout.FOR_OWNERS.toSeconds()) : ADAPTIVE;
+    return new StepWait(Flags.STEP_TIMEOUT.find(options).orElse(cluster ? remote : NONE));
   }
 
   /** Whether a step waits for all workers without a time limit. */

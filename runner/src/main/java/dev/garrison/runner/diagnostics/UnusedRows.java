@@ -2,10 +2,12 @@ package dev.garrison.runner.diagnostics;
 
 import com.google.common.base.Joiner;
 import dev.garrison.cluster.Assignment;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.outcome.Members;
 import dev.garrison.runner.records.WorkerTotals;
 import java.util.BitSet;
 import java.util.Collection;
@@ -68,8 +70,34 @@ public final class UnusedRows {
         : Optional.empty();
   }
 
-  /** Judges a share by the user's limit, if there is one. */
-  public static Optional<Degradation> beyondLimit(RunConfig config, double share) {
+  /** Judges a share by the user's limit. Without a limit, a run must not have lost a member. */
+  public static Optional<Degradation> judge(
+      RunConfig config, double share, Optional<Members> members) {
+    if (config.cluster().flatMap(ClusterConfig::maxUnusedShare).isPresent()) {
+      return beyondLimit(config, share);
+    }
+    return members
+        .map(Members::lost)
+        .filter(lost -> !lost.isEmpty())
+        .map(lost ->
+            new Degradation(
+                Degradation.Kind.UNUSED_ROWS, describeLoss(lost, config.sites().isPresent())));
+  }
+
+  private static String describeLoss(List<String> lost, boolean areSites) {
+    return "%s%s %s missed most steps, so the model has learnt little from %s rows; %s"
+        .formatted(
+            areSites ? "site" : "worker",
+            lost.size() == 1 ? "" : "s",
+            Phrases.firstFew(lost, MOST_NAMED, name -> name),
+            lost.size() == 1 ? "its" : "their",
+            areSites
+                ? "raise --step-timeout for a slow site, bring an absent one back or revoke it, and train again"
+                : "raise --step-timeout for a slow node or bring an absent one back, and train again, or accept the loss with "
+                    + HostFlags.MAX_UNUSED_SHARE);
+  }
+
+  private static Optional<Degradation> beyondLimit(RunConfig config, double share) {
     return config
         .cluster()
         .flatMap(ClusterConfig::maxUnusedShare)

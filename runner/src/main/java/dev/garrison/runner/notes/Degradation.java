@@ -30,7 +30,7 @@ public record Degradation(Kind kind, String why) {
     DIVERGED,
     /** An error ended the run before its last step. */
     FAILED,
-    /** More training rows went unused than the user allows. */
+    /** A member missed most steps, or more training rows went unused than the user allows. */
     UNUSED_ROWS;
 
     /** The name in files and output, like {@code never-started}. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 
@@ -15,6 +16,8 @@ import org.apache.logging.log4j.LogManager;
 public final class RunNotes {
   /** Remote workers can cause warnings, so their number is bounded. */
   private static final int MOST_WARNINGS = 100;
+
+  private static final String PACE = "pace";
 
   @GuardedBy("this")
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -68,6 +71,11 @@ public final class RunNotes {
   /** Sets the line of a topic, for the closing summary and the report. */
   public synchronized void put(String topic, String text) {
     notes.put(topic, Escape.oneLine(text));
+  }
+
+  /** Sets or removes the line on the members that set the pace. */
+  public synchronized void pace(Optional<String> text) {
+    text.ifPresentOrElse(line -> put(PACE, line), () -> notes.remove(PACE));
   }
 
   /** The warnings so far, in order. */

@@ -682,7 +682,7 @@ public final class Flags {
           .text(
               "step-timeout",
               "SECONDS|adaptive|none",
-              "longest wait for proposals; adaptive follows the steps' usual time; default: none in one process, adaptive on a cluster")
+              "longest wait for proposals; adaptive follows the steps' usual time; default: none in one process, adaptive on a cluster, 3600 for sites and for a cluster with shards")
           .in(Scope.DEADLINE)
           .needs(Feature.STEP_TIMEOUT);
   public static final RunOption<Duration> MAX_WAIT =

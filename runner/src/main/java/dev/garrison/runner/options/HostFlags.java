@@ -169,7 +169,7 @@ public final class HostFlags {
               "min-sites",
               "K",
               1,
-              "with --sites: wait for so many, at the start and in a synchronous step; default: what the rule needs")
+              "with --sites: begin with so many, and demand so many in a synchronous step; default: all invited ones at the start, and then what the rule needs")
           .goesWith(SITES);
 
   public static final RunOption<List<String>> DELIVER_TO =
@@ -270,7 +270,7 @@ public final class HostFlags {
               "max-unused-share",
               "SHARE",
               Parsers.real(share -> share >= 0 && share <= 1, "a share from 0 to 1, like 0.1"),
-              "with --server: end with status 3 if absent workers leave a larger share of the training rows unused; default: no limit")
+              "with --server: end with status 3 if absent workers leave a larger share of the training rows unused; default: no limit, but no worker with shards may miss most steps")
           .refusedWith(
               Circumstance.ASSIGNMENT,
               "workers share their batches there, so unused rows are not counted; leave it out");

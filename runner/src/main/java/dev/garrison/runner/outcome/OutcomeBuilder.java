@@ -41,6 +41,7 @@ public final class OutcomeBuilder {
   long skipped;
   boolean ended = true;
   private double unusedShare;
+  private Optional<Members> members = Optional.empty();
   OptionalLong scoredStep = OptionalLong.empty();
   Map<String, Double> scores = Map.of();
   Scorecard card = Scorecard.empty(-1);
@@ -188,6 +189,16 @@ public final class OutcomeBuilder {
     return unusedShare;
   }
 
+  /** Sets whose data the model came from. */
+  public void members(Members owners) {
+    members = Optional.of(owners);
+  }
+
+  /** The members that were set or inherited. */
+  public Optional<Members> members() {
+    return members;
+  }
+
   /** Says that the run did not do its work. */
   public void degraded(Degradation found) {
     degradation = Optional.of(found);
@@ -205,6 +216,7 @@ public final class OutcomeBuilder {
         nodes = earlier.nodes;
         earlier.sources.ifPresent(this::sources);
         unusedShare = earlier.unusedShare;
+        members = earlier.members;
         earlier.notes.forEach(notes::putIfAbsent);
         card =
             card.withWarnings(

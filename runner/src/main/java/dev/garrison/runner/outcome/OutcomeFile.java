@@ -40,6 +40,7 @@ record OutcomeFile(
     long step,
     long skippedSteps,
     @Json.Default(value = "0", written = false) double unusedShare,
+    @Json.Default(written = false) Members members,
     OptionalLong scoredStep,
     OptionalLong keptStep,
     Optional<Degradation> degraded,
@@ -101,6 +102,7 @@ record OutcomeFile(
         outcome.step(),
         outcome.skippedSteps(),
         outcome.unusedShare(),
+        outcome.members().orElse(null),
         outcome.scoredStep(),
         outcome.keptStep(),
         outcome.degradation(),
@@ -166,6 +168,7 @@ record OutcomeFile(
     facts.step = stored.step;
     facts.skipped = stored.skippedSteps;
     facts.unusedShare(stored.unusedShare);
+    Optional.ofNullable(stored.members).ifPresent(facts::members);
     stored.notes.forEach(facts::note);
     Optional.ofNullable(stored.sources).ifPresent(facts::sources);
     facts.holdings(stored.holdings);

@@ -51,6 +51,7 @@ public final class RunOutcome {
   private final long step;
   private final long skipped;
   private final double unusedShare;
+  private final Optional<Members> members;
   private final boolean ended;
   private final OptionalLong scoredStep;
   private final ImmutableMap<String, Double> scores;
@@ -70,7 +71,12 @@ public final class RunOutcome {
     unusedShare = facts.unusedShare();
     ended = facts.ended;
     scoredStep = facts.scoredStep;
-    scores = ImmutableMap.copyOf(facts.scores);
+    members = facts.members();
+    Map<String, Double> all = new LinkedHashMap<>(facts.scores);
+    if (!all.isEmpty()) {
+      members.ifPresent(owners -> all.putAll(owners.worstScores()));
+    }
+    scores = ImmutableMap.copyOf(all);
     card = facts.card;
     attack = facts.attack;
     sources = facts.sources;
@@ -191,9 +197,12 @@ public final class RunOutcome {
     return workers;
   }
 
-  /** Those of the {@link #workers} that have a finding. A careful attacker has none. */
+  /**
+   * Those of the {@link #workers} that have a finding other than absence. A careful attacker has
+   * none.
+   */
   public List<WorkerOutcome> suspects() {
-    return workers.stream().filter(one -> one.finding().isPresent()).toList();
+    return workers.stream().filter(WorkerOutcome::isSuspect).toList();
   }
 
   /** Returns the names of the rows' sources that look faulty, the clearest case first. */
@@ -267,6 +276,12 @@ public final class RunOutcome {
     Durable.write(
         dir.resolve(FILE),
         OutcomeFile.text(this, JsonParser.parseString(description).getAsJsonObject()));
+  }
+
+  /** Whose data the model came from; empty unless other processes own the data. */
+  @Internal
+  public Optional<Members> members() {
+    return members;
   }
 
   /** The details of the final scores. */

@@ -102,6 +102,10 @@ public final class WorkerOutcome {
         .map(concern -> CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.LOWER_HYPHEN, concern.name()));
   }
 
+  boolean isSuspect() {
+    return seated.flatMap(suspects::concern).filter(Concern::isSuspicious).isPresent();
+  }
+
   /** Whether it has a finding that unlike data or a bad connection hardly ever cause. */
   public boolean isFaulty() {
     return seated.flatMap(suspects::concern).filter(Concern::isFault).isPresent();

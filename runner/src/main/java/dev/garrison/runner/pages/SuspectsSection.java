@@ -40,9 +40,9 @@ final class SuspectsSection {
     proviso = CertificateCondition.storedIn(dir).map(", but only if "::concat).orElse("");
   }
 
-  /** Sentences that name the suspects; none if there are none. */
+  /** Sentences that name the suspects, and then the absent. */
   List<String> lines() {
-    return suspects.lines();
+    return Stream.concat(suspects.lines().stream(), suspects.absenceLines().stream()).toList();
   }
 
   /** Adds how many stand out, for the top of the page. Adds nothing if nobody is examined. */

@@ -15,6 +15,7 @@ import dev.garrison.runner.notes.AttackNotes;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.outcome.Members;
 import dev.garrison.runner.outcome.OutcomeBuilder;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.outcome.SimulatedWorkers;
@@ -41,6 +42,7 @@ final class Conclusion {
   private Optional<RunOutcome> outcome = Optional.empty();
   private Optional<Path> dir = Optional.empty();
   private double unusedShare;
+  private Optional<Members> members = Optional.empty();
 
   /** Empty if the run had all its steps before this command. */
   private Optional<TimingReport> timing = Optional.empty();
@@ -58,6 +60,11 @@ final class Conclusion {
   /** Sets the share of the training rows that absent workers kept from the model. */
   void leftUnused(double share) {
     unusedShare = share;
+  }
+
+  /** Sets whose data the model came from. */
+  void cameFrom(Members owners) {
+    members = Optional.of(owners);
   }
 
   /** Concludes a run that had all its steps before this command. */
@@ -88,13 +95,15 @@ final class Conclusion {
     facts.nodes(WorkerNodes.of(run.config, run.parts.copies()));
     run.sources.ifPresent(review -> facts.sources(review.report(run.verdict.card())));
     facts.unusedShare(unusedShare);
+    members.ifPresent(facts::members);
     run.parts.notes().lines().forEach(facts::note);
     run.verdict.note().ifPresent(text -> facts.note("note", text));
     degradation.ifPresent(facts::degraded);
     if (timing.isEmpty()) {
       facts.inherit();
       if (degradation.isEmpty()) {
-        UnusedRows.beyondLimit(run.config, facts.unusedShare()).ifPresent(facts::degraded);
+        UnusedRows.judge(run.config, facts.unusedShare(), facts.members())
+            .ifPresent(facts::degraded);
       }
     }
     outcome = Optional.of(facts.build());
@@ -163,6 +172,12 @@ final class Conclusion {
         .map(RunOutcome::unusedShare)
         .filter(share -> share > 0)
         .ifPresent(share -> all.put(RunOutcome.UNUSED_SHARE, share));
+    outcome
+        .flatMap(RunOutcome::members)
+        .ifPresent(owners -> {
+          all.putAll(owners.worstScores()).put(Members.KEY, (double) owners.count());
+          owners.rows().ifPresent(rows -> all.put(Members.ROWS, (double) rows));
+        });
     return all.buildOrThrow();
   }
 

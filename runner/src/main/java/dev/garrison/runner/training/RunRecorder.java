@@ -233,6 +233,11 @@ final class RunRecorder implements AutoCloseable {
     return workers.totals(trainer.counts(), config.arrivals().isPresent());
   }
 
+  /** See {@link WorkerSums#missedBetween}. */
+  long missedBetween(int worker, long from, long until) {
+    return workers.missedBetween(worker, from, until);
+  }
+
   /** Waits until all steps so far are in the files, for at most {@code most}. Any thread. */
   void settle(Duration most) {
     background.settle(stats.isPresent() ? stats.get()::write : () -> {}, most);

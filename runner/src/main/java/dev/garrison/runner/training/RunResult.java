@@ -8,10 +8,12 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.privacy.PrivacyBounds;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.ScoreLines;
 import dev.garrison.results.suspects.Suspects;
 import dev.garrison.runner.diagnostics.WorkersTable;
 import dev.garrison.runner.notes.Degradation;
+import dev.garrison.runner.outcome.Members;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.WorkerTotals;
@@ -135,6 +137,7 @@ public record RunResult(
     return Streams.concat(
             findings.exclusionLine().stream().map("excluded: "::concat),
             findings.notJudged().stream().map(NOT_JUDGED::concat),
+            findings.absenceLines().stream().map("absent: "::concat),
             findings.lines().stream().map("suspects: "::concat))
         .map(line -> Escape.oneLine(line) + "\n")
         .collect(Collectors.joining());
@@ -163,6 +166,9 @@ public record RunResult(
       line.append(" " + PrivacyClaim.KEY + "=")
           .append(PrivacyBounds.text(further.get(PrivacyClaim.KEY)));
     }
+    if (further.containsKey(Members.KEY)) {
+      line.append(memberPairs(further));
+    }
     if (further.containsKey(RunOutcome.UNUSED_SHARE)) {
       line.append(
           String.format(
@@ -174,6 +180,21 @@ public record RunResult(
     degraded.ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));
     dir.ifPresent(folder -> line.append(" dir=").append(folder));
     return line.toString();
+  }
+
+  private static String memberPairs(Map<String, Double> further) {
+    StringBuilder pairs = new StringBuilder();
+    for (String key : List.of(Metric.LOSS.worstSiteKey(), Members.WORST_TRAINING_LOSS)) {
+      if (further.containsKey(key)) {
+        pairs.append(" " + key + "=" + Metric.LOSS.format(further.get(key)));
+      }
+    }
+    for (String key : List.of(Members.KEY, Members.ROWS)) {
+      if (further.containsKey(key)) {
+        pairs.append(" " + key + "=" + further.get(key).longValue());
+      }
+    }
+    return pairs.toString();
   }
 
   private static Optional<Suspects> findings(Path dir) {

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.kernels.Helpers;
 import dev.garrison.core.PluginBlame;
@@ -16,6 +17,7 @@ import dev.garrison.runner.config.OptionChecks;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.config.SitesConfig;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.trainers.DivergedException;
@@ -192,7 +194,7 @@ public final class Training implements AutoCloseable {
     Optional<String> failure = Optional.empty();
     try {
       run.parts.transport().beforeWaiting(() -> opened.get().runDir());
-      run.trainer.awaitReady(PATIENCE);
+      run.trainer.awaitReady(patience());
       run.correctToSites();
       return train(opened.get());
     } catch (RuntimeException | Error e) {
@@ -201,6 +203,14 @@ public final class Training implements AutoCloseable {
     } finally {
       run.parts.transport().ended(failure);
     }
+  }
+
+  /** How long a run that has enough workers waits for the rest. Owners get a step's time. */
+  private Duration patience() {
+    boolean mayBeginWithFewer = run.config.sites().flatMap(SitesConfig::minSites).isPresent();
+    return run.config.hasRemoteOwners() && !mayBeginWithFewer
+        ? Comparators.max(PATIENCE, run.config.behaviour().stepWait().timeout().now())
+        : PATIENCE;
   }
 
   private Outputs openFolder() {

@@ -69,24 +69,29 @@ final class Clusters {
       RunNotes notes) {
     ClusterConfig cluster = of(config);
     CrowdedHosts.check(config, nodes.stream().map(Route::host).toList(), notes);
-    return new RemotePool(
-        nodes,
-        run.setup(),
-        RunUpdates.of(run.registry(), run.setup()),
-        config.behaviour().stepWait().timeout(),
-        run.needed(),
-        cluster.resync(),
-        cluster.udp(),
-        run.stopAsked(),
-        config.behaviour().longestWait().or(() -> longest),
-        config
-            .arrivals()
-            .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)),
-        config.numerics().oneDnn(),
-        config.audit().isOn()
-            || !run.setup().workers().batches().isEmpty()
-            || !run.setup().workers().code().isEmpty(),
-        cluster.spec().job(cluster.serverJob()).get(0).getPort(),
-        data);
+    RemotePool pool =
+        new RemotePool(
+            nodes,
+            run.setup(),
+            RunUpdates.of(run.registry(), run.setup()),
+            config.behaviour().stepWait().timeout(),
+            run.needed(),
+            cluster.resync(),
+            cluster.udp(),
+            run.stopAsked(),
+            config.behaviour().longestWait().or(() -> longest),
+            config
+                .arrivals()
+                .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)),
+            config.numerics().oneDnn(),
+            config.audit().isOn()
+                || !run.setup().workers().batches().isEmpty()
+                || !run.setup().workers().code().isEmpty(),
+            cluster.spec().job(cluster.serverJob()).get(0).getPort(),
+            data);
+    if (config.hasRemoteOwners()) {
+      pool.awaitAsOwners(notes::pace);
+    }
+    return pool;
   }
 }

@@ -45,7 +45,9 @@ class SuspectsSectionTest {
         Optional.of(new Tenure.Scores(40, new Evaluation(0.5, OptionalDouble.of(accuracy)))));
   }
 
-  /** Seat 0 changes hands within a window, and seat 3 falls silent. */
+  /**
+   * Seat 0 changes hands within a window, and seat 3 falls silent, which explains its low score.
+   */
   @BeforeEach
   void writeRun() throws IOException {
     SitesFile.JSON.write(
@@ -56,7 +58,7 @@ class SuspectsSectionTest {
                 site("heir", 0, 11, 0.8),
                 site("plain", 1, 0, 0.8),
                 site("hurt", 2, 0, 0.5),
-                site("frozen", 3, 0, 0.8)),
+                site("frozen", 3, 0, 0.5)),
             List.of(),
             List.of()));
     Files.writeString(folder.resolve("workers.csv"), "worker,on_time\n0,40\n1,40\n2,40\n3,15\n");

@@ -136,8 +136,13 @@ class SuspectRunsTest {
   void aSilentWorkerIsAbsentAlsoInAFolderWithoutMeasurements() throws IOException {
     String line = "Worker 3 is absent: missing at 9 of 9 steps.";
     assertEquals(
-        List.of("suspects: " + line),
-        suspects(0, "run", "--until-step 9 --lr 0.001 --aggregator median" + ONE + "silent"));
+        List.of("absent: " + line),
+        lines(
+            "absent: ",
+            0,
+            folder.resolve("run").toString(),
+            "--until-step 9 --lr 0.001 --aggregator median" + ONE + "silent"));
+    assertEquals(List.of(), RunOutcome.read(folder.resolve("run")).suspects());
     Files.delete(folder.resolve("run").resolve(ProposalStatsFile.NAME));
     String page = RunPage.of(folder.resolve("run")).orElseThrow().toString();
     for (String text :

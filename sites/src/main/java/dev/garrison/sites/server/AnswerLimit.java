@@ -1,8 +1,9 @@
 package dev.garrison.sites.server;
 
-import com.google.common.primitives.Longs;
+import com.google.common.collect.Comparators;
 import dev.garrison.cluster.FixedTimeout;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -10,35 +11,41 @@ import java.util.stream.Stream;
 
 /**
  * How long sites may take to score or confirm a model, apart from its transfer. The server cannot
- * tell a slow site from one that stalls, so the faster half sets the pace. One thread.
+ * tell a slow site from one that stalls, so each gets a step's time limit, or ten times what the
+ * faster half took. One thread.
  */
 final class AnswerLimit {
-  /** The least time for work that half of the sites have done too. */
+  /** Under an adaptive timeout, the least time for work that half of the sites have done too. */
   static final Duration LIKE_OTHERS = Duration.ofSeconds(10);
 
-  /** The least time for work about which the others' answers say little. */
+  /** The same for work about which the others' answers say little. */
   static final Duration UNLIKE_OTHERS = Duration.ofSeconds(60);
 
   private static final Duration MOST = Duration.ofMinutes(10);
   private static final int FACTOR = 10;
 
   private final BooleanSupplier stopAsked;
-  private final long stepTimeout;
+  private final Optional<Duration> stepTimeout;
   private long nanos;
 
   AnswerLimit(SitePool.Patience patience) {
     stopAsked = patience.stopAsked();
-    stepTimeout = patience.timeout() instanceof FixedTimeout fixed ? fixed.length().toNanos() : 0;
-    long most =
+    stepTimeout = patience.fixedLimit();
+    Duration most =
         patience.timeout().equals(FixedTimeout.none())
-            ? MOST.toNanos()
-            : Math.max(MOST.toNanos(), stepTimeout);
-    nanos = patience.longestWait().map(Duration::toNanos).orElse(most);
+            ? FixedTimeout.FOR_OWNERS
+            : Comparators.max(MOST, stepTimeout.orElse(MOST));
+    nanos = patience.longestWait().orElse(most).toNanos();
   }
 
   /** At least half of the sites are done, after so many nanoseconds. */
   void halfDone(long elapsed, Duration least) {
-    nanos = Math.min(nanos, Longs.max(least.toNanos(), stepTimeout, FACTOR * elapsed));
+    nanos = Math.min(nanos, Math.max(stepTimeout.orElse(least).toNanos(), FACTOR * elapsed));
+  }
+
+  /** The limit so far, in nanoseconds. */
+  long nanos() {
+    return nanos;
   }
 
   /** Whether a site's time is up; see {@link TransferAllowance#unexplained}. */

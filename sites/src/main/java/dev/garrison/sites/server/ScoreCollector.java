@@ -19,10 +19,12 @@ final class ScoreCollector implements AutoCloseable {
   private final long step;
   private final boolean validation;
   private final Parameters model;
+  private final ScoreDelays delays;
   private final Map<SiteSession, ScoreRequests.Request> requests = new LinkedHashMap<>();
   private int connected;
 
-  ScoreCollector(long step, Parameters model, boolean validation) {
+  ScoreCollector(long step, Parameters model, boolean validation, ScoreDelays delays) {
+    this.delays = delays;
     this.validation = validation;
     this.step = step;
     this.model = model.retain();
@@ -39,13 +41,16 @@ final class ScoreCollector implements AutoCloseable {
       if (fits
           && (validation ? site.negotiation.validates() : site.reportsScores)
           && !requests.containsKey(site)) {
-        requests.put(site, site.call.scores().add(step, model, validation));
+        ScoreRequests.Request request = site.call.scores().add(step, model, validation);
+        requests.put(site, request);
+        delays.watch(site, request.answer());
       }
     }
   }
 
   /**
-   * The scores that come in time, one for each member. Does not wait for a site that is overdue.
+   * The scores that come in time, one for each member. Does not wait for a site that is overdue, or
+   * whose member has overrun a limit.
    */
   Map<SiteSession, SiteScores> await(
       AnswerLimit limit, long modelBytes, SiteLog log, Ticker clock) {
@@ -54,21 +59,31 @@ final class ScoreCollector implements AutoCloseable {
     Waiting waiting = new Waiting(Optional.empty());
     Map<SiteSession, TransferAllowance> open = new LinkedHashMap<>();
     requests.keySet().stream()
-        .filter(site -> !site.call.scores().isOverdue())
+        .filter(site -> !site.call.scores().isOverdue() && !delays.hasOverrun(site.member))
         .forEach(site -> open.put(site, new TransferAllowance(modelBytes, site.call.moved())));
     while (!open.isEmpty()) {
       AnswerLimit.pause(open.keySet().stream().map(site -> requests.get(site).answer()));
-      open.keySet().removeIf(site -> requests.get(site).answer().isDone());
       long elapsed = clock.read() - start;
+      for (SiteSession site : List.copyOf(open.keySet())) {
+        if (requests.get(site).answer().isDone()) {
+          open.remove(site);
+          if (site.call.isClosed()) {
+            delays.charge(site.member, elapsed);
+          }
+        }
+      }
       if (2 * open.size() <= connected) {
         limit.halfDone(
             elapsed,
             scores().size() >= open.size() ? AnswerLimit.LIKE_OTHERS : AnswerLimit.UNLIKE_OTHERS);
       }
       for (SiteSession site : List.copyOf(open.keySet())) {
-        if (limit.isOver(elapsed, open.get(site).unexplained(elapsed, site.call.moved()))) {
+        long earlier = delays.of(site.member);
+        long unexplained = open.get(site).unexplained(elapsed, site.call.moved());
+        if (limit.isOver(elapsed, earlier + unexplained)) {
           open.remove(site);
-          String late = limit.exceeded(work, elapsed);
+          delays.overran(site.member, limit.nanos());
+          String late = limit.exceeded(work, earlier + elapsed);
           log.warn(site.member, late);
           site.tell("this site " + late);
         }

@@ -253,6 +253,11 @@ final class Seats {
     return held.values().stream().filter(Tenure::present).count();
   }
 
+  /** The number of sites that have a seat, or would get one. */
+  synchronized int expected() {
+    return Math.min(count, held.size() + unseated().size());
+  }
+
   /** The names of the sites that have a seat, or would get one, and are not connected. */
   synchronized List<String> absent() {
     return Stream.concat(
@@ -275,12 +280,15 @@ final class Seats {
   }
 
   /** The text of {@code sites.json}. */
-  synchronized String text() {
-    return SitesFile.JSON.text(
-        new SitesFile(
-            Stream.concat(held.values().stream(), former.stream()).toList(),
-            Lists.transform(unseated(), Member::name),
-            List.copyOf(statuses.values())));
+  String text() {
+    return SitesFile.JSON.text(contents());
+  }
+
+  synchronized SitesFile contents() {
+    return new SitesFile(
+        Stream.concat(held.values().stream(), former.stream()).toList(),
+        Lists.transform(unseated(), Member::name),
+        List.copyOf(statuses.values()));
   }
 
   synchronized Map<String, float[]> state() {

@@ -21,25 +21,31 @@ record SiteArrivals(
   private static final Duration GLANCE = Duration.ofMillis(50);
   private static final Duration REJOIN_WITHIN = Duration.ofSeconds(30);
 
-  /** Waits for the sites that a run begins with, and a while for the other invited ones. */
-  void awaitFirst(Duration forTheRest) {
+  /**
+   * Waits for the sites that a run cannot begin without, and then for the other invited ones.
+   *
+   * @param forTheRest the limit of the second wait
+   * @param awaitsAll whether that limit holds only for a resume, which no liar may prevent
+   */
+  void awaitFirst(Duration forTheRest, boolean awaitsAll) {
     Waiting waiting = new Waiting(patience.longestWait());
     long tooFew = System.nanoTime();
     registry.refresh();
-    LOG.info(awaited());
+    LOG.info(awaited(awaitsAll));
     while (!patience.stopAsked().getAsBoolean()) {
       List<String> done = seats.step() > 0 ? budgets.spentNames() : List.of();
       if (seats.present() + done.size() < patience.atFirst()
           && (done.isEmpty() || !budgets.leaveTooFew())) {
         tooFew = System.nanoTime();
-        waiting.look(this::awaited);
+        waiting.look(() -> awaited(awaitsAll));
       } else if (done.containsAll(seats.absent())) {
         break;
-      } else if (System.nanoTime() - tooFew > forTheRest.toNanos()) {
-        LOG.warn(
-            "beginning without {}; --min-sites waits for more",
-            PeerText.clean(String.join(", ", seats.absent())));
+      } else if ((!awaitsAll || seats.step() > 0)
+          && System.nanoTime() - tooFew > forTheRest.toNanos()) {
+        LOG.warn("beginning without {}", PeerText.clean(String.join(", ", seats.absent())));
         break;
+      } else if (awaitsAll) {
+        waiting.look(() -> awaited(awaitsAll));
       }
       Uninterruptibles.sleepUninterruptibly(GLANCE);
     }
@@ -57,19 +63,26 @@ record SiteArrivals(
     }
   }
 
-  private String awaited() {
+  /** Returns the number of sites that the run waits for before it begins. */
+  int neededAtFirst(boolean awaitsAll) {
+    return awaitsAll ? Math.max(patience.atFirst(), seats.expected()) : patience.atFirst();
+  }
+
+  private String awaited(boolean awaitsAll) {
+    int needed = neededAtFirst(awaitsAll);
     Map<String, String> notes = seats.notes();
     List<String> absent =
         Lists.transform(
             seats.absent(),
             name -> notes.containsKey(name) ? name + " (" + notes.get(name) + ")" : name);
-    return "waiting for %s: %d of %d seats are taken, and the run needs %d"
+    return "waiting for %s: %d of %d seats are taken, and the run needs %d%s"
         .formatted(
             absent.isEmpty()
                 ? "more sites to be invited"
                 : PeerText.clean(String.join(", ", absent)),
             seats.present(),
             count,
-            patience.atFirst());
+            needed,
+            needed > patience.atFirst() ? "; --min-sites lets it begin with fewer" : "");
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dev.garrison.cluster.ArrivalWindow;
+import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
@@ -30,6 +31,7 @@ import dev.garrison.sites.federation.SiteFeatures;
 import dev.garrison.sites.federation.SiteLoss;
 import dev.garrison.sites.federation.SiteMethods;
 import dev.garrison.sites.federation.SiteScores;
+import dev.garrison.sites.federation.SitesFile;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -58,7 +60,12 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
       int atFirst,
       BooleanSupplier stopAsked,
       Optional<Duration> longestWait,
-      Optional<ArrivalWindow> window) {}
+      Optional<ArrivalWindow> window) {
+    /** The limit of each step; empty if it is adaptive. */
+    Optional<Duration> fixedLimit() {
+      return timeout instanceof FixedTimeout fixed ? Optional.of(fixed.length()) : Optional.empty();
+    }
+  }
 
   private final Federation federation;
   private final Patience patience;
@@ -78,6 +85,8 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
   private IntConsumer vacated = seat -> {};
   private Consumer<int[]> answered = some -> {};
   private Runnable report = () -> {};
+  private Consumer<Optional<String>> pace = line -> {};
+  private volatile boolean awaitsAll;
   private Map<Member, String> deliveries = Map.of();
   private volatile boolean begun;
   private volatile boolean spent;
@@ -135,7 +144,9 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
             false,
             0,
             DataOffer.none());
-    evaluations = new SiteEvaluations(patience, registry, log, pool.clock());
+    pool.awaitAsOwners(line -> pace.accept(line));
+    patience.fixedLimit().ifPresent(pool::limitStatePause);
+    evaluations = new SiteEvaluations(patience, registry, log, pool);
   }
 
   /**
@@ -191,6 +202,26 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
     pool.skipDeclinedSteps();
   }
 
+  /** Has a new run begin only with all invited sites that a seat is left for. */
+  public void awaitAllInvited() {
+    awaitsAll = true;
+  }
+
+  /** Has a listener told after each synchronous step which sites set the pace, if any do. */
+  public void paceTo(Consumer<Optional<String>> listener) {
+    pace = listener;
+  }
+
+  /** Returns who has taken part so far, and who was invited. */
+  public SitesFile roster() {
+    return seats.contents();
+  }
+
+  /** Returns the names of the sites that say that their privacy budget is spent. */
+  public List<String> spentNames() {
+    return budgets.spentNames();
+  }
+
   /** Sets the number f of sites that may lie, before {@link #listen}. */
   public void tolerate(int f) {
     budgets.tolerate(f);
@@ -230,7 +261,7 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
   /** Does not wait for seats to which nobody is invited. */
   @Override
   public void awaitReady(Duration forTheRest) {
-    arrivals.awaitFirst(forTheRest);
+    arrivals.awaitFirst(forTheRest, awaitsAll);
     begun = true;
   }
 
@@ -244,7 +275,7 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
             seat -> request.isPresent() && request.get().includes(seat) && !pool.hasProposed(seat));
     return new Attendance(
         seats.step(),
-        begun ? patience.needed() : patience.atFirst(),
+        begun ? patience.needed() : arrivals.neededAtFirst(awaitsAll),
         List.copyOf(present.values()),
         seats.absent(),
         List.copyOf(owing.values()));
@@ -324,9 +355,9 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
   }
 
   /**
-   * What the connected sites claim about a model, on their own test examples. Once half have
-   * answered, the others get ten times as long, and the time to download the model. One thread at a
-   * time, beside the training loop.
+   * What the connected sites claim about a model, on their own test examples. Each gets the {@link
+   * AnswerLimit}, and the time to download the model. One thread at a time, beside the training
+   * loop.
    */
   public List<SiteScores> namedScores(long step, Parameters model) {
     List<SiteScores> scores = evaluations.await(step, model, modelBytes);

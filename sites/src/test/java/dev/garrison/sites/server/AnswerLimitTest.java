@@ -32,7 +32,7 @@ class AnswerLimitTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0, 10", "0, 15, 150", "0, 100, 600", "60, 1, 60", "3600, 1, 3600"})
+  @CsvSource({"0, 0, 10", "0, 15, 150", "0, 100, 600", "2, 0, 2", "60, 1, 60", "3600, 1, 3600"})
   void theFasterHalfAndTheStepTimeoutSetTheLimit(int timeout, int half, int expected) {
     AnswerLimit limit =
         limit(timeout == 0 ? new AdaptiveTimeout() : new FixedTimeout(Duration.ofSeconds(timeout)));

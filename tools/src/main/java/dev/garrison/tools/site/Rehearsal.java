@@ -7,6 +7,8 @@ import com.google.common.net.InetAddresses;
 import dev.garrison.core.Failure;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.notes.Degradation;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
@@ -31,6 +33,9 @@ final class Rehearsal {
 
   /** Shells add this to a signal's number to get the exit status. */
   private static final int SIGNALLED = 128;
+
+  /** The exit status of a run that did not do its work. */
+  private static final int DEGRADED = 3;
 
   /** A site's script has ended badly. */
   private static final class Crash extends Exception {
@@ -100,18 +105,28 @@ final class Rehearsal {
       }
     }
     int status = serve(serverWords);
+    boolean hasLostSites = status == DEGRADED && hasOnlyLostSites();
     if (status > Program.INTERRUPTED && !stop.isAsked()) {
       throw new IOException(
           "the server was killed by signal %d; the same command resumes"
               .formatted(status - SIGNALLED));
-    } else if (status != 0 && !stop.isAsked()) {
+    } else if (status != 0 && !stop.isAsked() && !hasLostSites) {
       return status;
     } else if (!folder.isComplete() || !finishSites()) {
       return interrupted();
     }
     System.out.println("not tested: " + plan.attack().untested(plan.liars()));
     System.out.println("export: " + folder.export());
-    return 0;
+    return hasLostSites ? status : 0;
+  }
+
+  /** Such a run is degraded, but has delivered and exported its model. */
+  private boolean hasOnlyLostSites() throws IOException {
+    return folder.isComplete()
+        && RunOutcome.find(folder.run())
+            .flatMap(RunOutcome::degradation)
+            .filter(found -> found.kind() == Degradation.Kind.UNUSED_ROWS)
+            .isPresent();
   }
 
   private boolean startSites() throws IOException, InterruptedException, Crash {

@@ -183,9 +183,6 @@ record RehearsalPlan(
             .with("nb-workers", sites)
             .with("f", f)
             .with("until-step", rounds)
-            .with("min-sites", sites)
-            .with("step-timeout", "none")
-            .with("max-wait", "5m")
             .with("checkpoint-delta", 1);
     if (!attack.isLocal()) {
       // Seats follow the order of the invitations, so a site's number is its seat

@@ -80,7 +80,7 @@ class ShardedRunsTest {
   /** Slow, since each of two runs first waits for the node that refuses it. */
   @Test
   @Tag("gate")
-  void aLostShardShowsInTheResultAndFailsTheRunOnlyBeyondALimit() throws IOException {
+  void aLostShardShowsInTheResultAndFailsTheRunUnlessALimitAllowsIt() throws IOException {
     Files.delete(folder.resolve("d/1.csv"));
     NodeOptions local =
         new NodeOptions(
@@ -93,11 +93,16 @@ class ShardedRunsTest {
         NodeServer one = NodeServer.start(registry, local);
         NodeServer other = NodeServer.start(registry, local)) {
       String until =
-          "--server {\"ps\":[\"127.0.0.1:%s\"],\"workers\":[\"127.0.0.1:%s\",\"127.0.0.1:%s\"]} --insecure --no-wait --step-timeout none --checkpoint-dir @run --until-step "
+          "--server {\"ps\":[\"127.0.0.1:%s\"],\"workers\":[\"127.0.0.1:%s\",\"127.0.0.1:%s\"]} --insecure --no-wait --checkpoint-dir @run --until-step "
               .formatted(FreePorts.take(1)[0], one.port(), other.port());
       Path run = folder.resolve("run");
 
-      assertTrue(train(0, until + 2).out().contains(" unused-share=0.2500 dir="));
+      String said = train(3, until + 2).out();
+      assertTrue(
+          said.matches(
+              "(?s).* worst-worker-training-loss=0\\.\\d+ members=1 rows=30 unused-share=0.2500 degraded=unused-rows .*"),
+          said);
+      assertEquals(List.of(), RunOutcome.read(run).suspects());
       assertEquals(0.25, RunOutcome.read(run).unusedShare());
       assertTrue(RunOutcome.read(run).warnings().toString().contains("25.0% of the training rows"));
       // The second command finds the run complete

@@ -108,6 +108,10 @@ class BadSuppliersTest {
   }
 
   private Outcome train(String options, int workers) {
+    return train(options, workers, 0);
+  }
+
+  private Outcome train(String options, int workers, int status) {
     String all =
         "%s --nb-workers %s --f %s --model jvm-logistic --worker-momentum 0.9 --class-weights balanced --lr 0.3 --no-progress --summary-delta -1 --summary-period -1%s"
             .formatted(
@@ -116,7 +120,7 @@ class BadSuppliersTest {
                 workers - HONEST,
                 options.contains("--checkpoint-dir") ? "" : " --checkpoint-dir -");
     Outcome run = Outcome.of(() -> Main.run(new StopSignal(), words(all)));
-    assertEquals(0, run.status(), run.err());
+    assertEquals(status, run.status(), run.err());
     // Sites in this process may print after the server's result
     return new Outcome(
         0,
@@ -341,7 +345,9 @@ class BadSuppliersTest {
                   + (fields.contains("examples")
                       ? WEIGHTED + " --weight-cap 1000000000"
                       : DEFENDED),
-              ALL);
+              ALL,
+              // The run then lacks the false sites at most steps
+              fields.matches("Answered.(sent|step)") ? 3 : 0);
 
       assertLike(sitesControl, run);
       assertFalse(run.err().contains("\nresult: false"));

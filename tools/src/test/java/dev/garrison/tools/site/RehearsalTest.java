@@ -106,6 +106,14 @@ class RehearsalTest {
   }
 
   @Test
+  void theServerWaitsAsThatOfARealRun() {
+    OptionValues usual = training("-- true");
+    for (String option : List.of("min-sites", "step-timeout", "max-wait")) {
+      assertFalse(usual.has(option), option);
+    }
+  }
+
+  @Test
   void theServerForgesOnlyWhatASiteCannot() {
     assertEquals(
         List.of("3,4"),

@@ -53,6 +53,8 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   private final Senders senders;
   private final ClampingWarnings clamping;
   private final Optional<BufferAccount> buffers;
+  private final RecentLosses losses = new RecentLosses();
+  private final boolean keepsLosses;
   private ParameterServer server;
   private Step current;
   private long lastStep = Long.MAX_VALUE;
@@ -77,6 +79,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     buffers.ifPresent(account -> state.add("buffers", account));
     this.senders = new Senders(run.copies().workers(), run.copies().rowsPerWorker());
     this.clamping = new ClampingWarnings(run, parts);
+    this.keepsLosses = run.config().hasRemoteOwners() && run.config().cluster().isPresent();
     this.distances = new RowDistances(parts.settings.attacked());
   }
 
@@ -174,6 +177,9 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
                       Set.copyOf(who.malformed())));
           if (!report.skipped()) {
             clamping.check(step.proposals());
+          }
+          if (keepsLosses) {
+            losses.add(step.honest());
           }
           current = step;
           measured = List.of();
@@ -329,6 +335,11 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
                 : ProposalMeter.influence(rows, parts.inUse.pipeline(), parts.weightsInUse()),
             senders.workers());
     return measured;
+  }
+
+  @Override
+  public Map<Integer, Double> recentLosses() {
+    return losses.means();
   }
 
   @Override

@@ -189,6 +189,7 @@ public final class SiteTransport implements Transport {
                           new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight))));
       overruled = SiteSizes.overruled(run.registry(), config);
       pool.remarksTo(this::noteRemark);
+      pool.paceTo(line -> notes.pace(line));
       pool.offerSettings(server.settings());
       if (sitesValidate) {
         pool.offerValidation(experiment.validationShare());
@@ -200,6 +201,7 @@ public final class SiteTransport implements Transport {
         pool.offerOwnBias();
       }
       if (server.minSites().isEmpty()) {
+        pool.awaitAllInvited();
         pool.skipDeclinedSteps();
       }
       pool.tolerate(config.population().declared());
@@ -256,6 +258,16 @@ public final class SiteTransport implements Transport {
   /** See {@link SitePool#classCounts}. */
   public List<Optional<int[]>> classCounts() {
     return pool.classCounts();
+  }
+
+  /** See {@link SitePool#roster}. */
+  public SitesFile roster() {
+    return pool.roster();
+  }
+
+  /** See {@link SitePool#spentNames}. */
+  public List<String> spentNames() {
+    return pool.spentNames();
   }
 
   /** See {@link SitePool#validationLosses}. */
