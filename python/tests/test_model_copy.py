@@ -9,6 +9,7 @@ from torch import nn
 from torch.nn.functional import cross_entropy, mse_loss
 
 from garrison import GarrisonError, simulate
+from garrison._simulations.isolation.spares import Spares
 from garrison._simulations.model_copy import ModelCopy
 from garrison._simulations.reach import Reach
 
@@ -23,7 +24,7 @@ def squares(model):
 
 def gradient(model, term):
     """The copy's gradient, with a further term that gets the given model and the outputs."""
-    trained, before = ModelCopy(model), flat(model.parameters())
+    trained, before = ModelCopy(model, Spares()), flat(model.parameters())
 
     def compute_loss():
         outputs = trained.model(X)
@@ -60,7 +61,7 @@ def test_a_penalty_of_zero_is_right_until_its_factor_rises():
     assert torch.equal(
         gradient(model, lambda *_: 0 * squares(model)), gradient(model, lambda *_: 0)
     )
-    trained = ModelCopy(model)
+    trained = ModelCopy(model, Spares())
 
     def compute_loss():
         return cross_entropy(trained.model(X), Y) + factors[-1] * squares(model)
@@ -95,7 +96,7 @@ def test_references_without_a_gradient_get_a_warning(capsys):
 
     model, recorder, other = net(), Recorder(), net()
     model[0].register_forward_hook(recorder.record)
-    trained = ModelCopy(model)
+    trained = ModelCopy(model, Spares())
     for part, warns in (
         (lambda: model.extra_loss, True),
         (lambda: recorder.features, True),
@@ -106,7 +107,7 @@ def test_references_without_a_gradient_get_a_warning(capsys):
     trained.warn_of_own_references()
     assert not capsys.readouterr().err
     model[2].register_forward_hook(lambda *_: model[0].weight.data.clamp_(-1, 1).sum())
-    ModelCopy(model).warn_of_own_references()
+    ModelCopy(model, Spares()).warn_of_own_references()
     assert "a hook or method of the model" in capsys.readouterr().err
 
 

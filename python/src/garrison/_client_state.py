@@ -3,8 +3,10 @@
 import inspect
 import json
 from collections import Counter, OrderedDict, defaultdict, deque
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any, NamedTuple
 
 import numpy as np
 import safetensors.torch
@@ -44,24 +46,68 @@ def check_parameters(name: str, function: Callable[..., Any], *, has_round: bool
             )
 
 
+class Packed(NamedTuple):
+    """Some values by name, as trees of JSON that refer to tensors on the processor."""
+
+    trees: dict[str, Any]
+    tensors: dict[str, torch.Tensor]
+
+    @staticmethod
+    def read(file: Path) -> Packed:
+        with _reading():
+            return _with_trees(safetensors.torch.load_file(file))
+
+    def plus(self, **values: Any) -> Packed:
+        """Copies the tensors of the further values."""
+        tensors = dict(self.tensors)
+        try:
+            trees = {name: _tree(value, name, tensors) for name, value in values.items()}
+        except RecursionError:
+            raise GarrisonError("client: its state contains itself; store a copy") from None
+        return Packed(self.trees | trees, tensors)
+
+    def unpack(self, names: Iterable[str], *, copies: bool) -> dict[str, Any]:
+        """Those that it has. Tensors return to their devices, or to one that the machine has."""
+
+        def tensor(key: str) -> torch.Tensor:
+            return self.tensors[key].clone() if copies else self.tensors[key]
+
+        with _reading():
+            return {name: _value(self.trees[name], tensor) for name in names if name in self.trees}
+
+    def to_bytes(self) -> bytes:
+        tree = json.dumps(["dict", list(self.trees.items())]).encode()
+        text = torch.frombuffer(bytearray(tree), dtype=torch.uint8)
+        stored: bytes = safetensors.torch.save(self.tensors | {_TREE: text})
+        return stored
+
+
+def pack(**values: Any) -> Packed:
+    return Packed({}, {}).plus(**values)
+
+
 def encode(**values: Any) -> bytes:
     """`decode` returns the values as a dictionary."""
-    tensors: dict[str, torch.Tensor] = {}
-    try:
-        pairs = [[name, _tree(value, name, tensors)] for name, value in values.items()]
-    except RecursionError:
-        raise GarrisonError("client: its state contains itself; store a copy") from None
-    tree = json.dumps(["dict", pairs]).encode()
-    tensors[_TREE] = torch.frombuffer(bytearray(tree), dtype=torch.uint8)
-    stored: bytes = safetensors.torch.save(tensors)
-    return stored
+    return pack(**values).to_bytes()
 
 
 def decode(stored: bytes) -> Any:
-    """Tensors return to their devices, or to one that the machine has."""
+    with _reading():
+        packed = _with_trees(safetensors.torch.load(stored))
+    return packed.unpack(packed.trees, copies=False)
+
+
+def _with_trees(tensors: dict[str, torch.Tensor]) -> Packed:
+    _, pairs = json.loads(tensors.pop(_TREE).numpy().tobytes())
+    return Packed(dict(pairs), tensors)
+
+
+@contextmanager
+def _reading() -> Iterator[None]:
     try:
-        tensors = safetensors.torch.load(stored)
-        return _value(json.loads(tensors[_TREE].numpy().tobytes()), tensors)
+        yield
+    except MemoryError, torch.OutOfMemoryError:
+        raise
     except Exception as error:  # Each library fails in its own way
         raise damaged() from error
 
@@ -104,7 +150,7 @@ def _tree(value: Any, name: str, tensors: dict[str, torch.Tensor]) -> Any:
     )
 
 
-def _value(tree: Any, tensors: dict[str, torch.Tensor]) -> Any:
+def _value(tree: Any, tensors: Callable[[str], torch.Tensor]) -> Any:
     def mapping(pairs: Any) -> dict[Any, Any]:
         return {_value(key, tensors): _value(part, tensors) for key, part in pairs}
 
@@ -112,12 +158,12 @@ def _value(tree: Any, tensors: dict[str, torch.Tensor]) -> Any:
         case None | bool() | int() | float() | str():
             return tree
         case ["tensor", key, device, trains]:
-            tensor = tensors[key]
+            tensor = tensors(key)
             return tensor.to(nearest_device(device, tensor.dtype)).requires_grad_(trains)
         case ["array", key]:
-            return tensors[key].numpy()
+            return tensors(key).numpy()
         case ["scalar", key]:
-            return tensors[key].numpy()[()]
+            return tensors(key).numpy()[()]
         case ["deque", parts, length]:
             return deque((_value(part, tensors) for part in parts), length)
         case ["defaultdict", pairs, factory]:

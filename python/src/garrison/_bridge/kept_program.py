@@ -33,10 +33,14 @@ class KeptProgram(Program):
             with self._orderly_interrupt():
                 status: int | None = self._serve_command(answer)
         except Closed:
+            self._lend_state(answer)
             self._end()
             status = self._status()
-        except BaseException:
+        except BaseException as error:
             self._signal(signal.SIGTERM)
+            if isinstance(error, Exception):
+                self._hang_up()
+                self._lend_state(answer)
             self._end()
             raise
         return self._verdict(status)
@@ -65,10 +69,13 @@ class KeptProgram(Program):
                 self._jvm.write(0)
             self._end()
 
-    def _end(self) -> None:
+    def _hang_up(self) -> None:
         if self._jvm is not None:
             self._jvm.close()
             self._jvm = None
+
+    def _end(self) -> None:
+        self._hang_up()
         self._close_spare()
         self._finish()
         self._readers.clear()

@@ -43,12 +43,15 @@ class Program:
     def run(self, answer: Callable[[str, Connection], None]) -> bool:
         """Answers its requests until it ends. False if it ended with a negative verdict."""
         try:
-            with self._orderly_interrupt(), suppress(Closed):
-                self._serve(Connection(self._start, self._is_alive), answer)
+            with self._orderly_interrupt():
+                with suppress(Closed):
+                    self._serve(Connection(self._start, self._is_alive), answer)
+                # The JVM may have broken off a call
+                self._lend_state(answer)
         except BaseException as error:
             self._signal(signal.SIGTERM)
-            if self._spare is not None and isinstance(error, Exception):
-                self._lend_rows(self._spare, answer)
+            if isinstance(error, Exception):
+                self._lend_state(answer)
             raise
         finally:
             self._close_spare()
@@ -81,13 +84,16 @@ class Program:
             self._spare.close()
             self._spare = None
 
-    def _lend_rows(self, spare: Connection, answer: Callable[[str, Connection], None]) -> None:
-        """Lets a run that has failed save the state that lies in PyTorch's memory."""
+    def _lend_state(self, answer: Callable[[str, Connection], None]) -> None:
+        """Lets a run that has failed save the rows and the clients' states that lie here."""
+        if (spare := self._spare) is None:
+            return
+        self._spare = None
         spare.limit_waits(_GRACE)
         try:
             with suppress(Closed):
                 self._serve(spare, answer)
-        except (OSError, LookupError, RuntimeError) as error:
+        except (GarrisonError, OSError, LookupError, RuntimeError) as error:
             print(f"warn: the run cannot save its latest state: {error!r}", file=sys.stderr)
 
     def _is_alive(self) -> bool:

@@ -94,12 +94,16 @@ class AttackedExamples:
     def untouched(self, indices: NDArray[np.int64]) -> Asked:
         return Asked(indices, np.zeros_like(indices), self._targets[indices], 1, 0)
 
+    def changes(self, asked: Asked) -> bool:
+        """Whether an attack changes any of these examples."""
+        changes_inputs = asked.factor != 1 or asked.poison or asked.triggers.any()
+        return bool(changes_inputs) or self._changes_targets(asked)
+
     def data_set(self, asked: Asked) -> Any:
         """Returns the examples in the order and the form that they have in the user's data set."""
         order = asked.indices.argsort(kind="stable")
         clean = self._examples.subset(asked.indices[order])
-        changes_inputs = asked.factor != 1 or asked.poison or asked.triggers.any()
-        if not (changes_inputs or self._changes_targets(asked)):
+        if not self.changes(asked):
             return clean
         starts = range(0, len(order), _BATCH)
         batches = [self.batch(asked.part(slice(start, start + _BATCH))) for start in starts]

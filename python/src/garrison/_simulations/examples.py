@@ -1,7 +1,8 @@
 """The examples of a simulation, which the JVM knows only by index and target."""
 
 import itertools
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -20,6 +21,7 @@ from torch.utils.data import (
 from garrison._errors import GarrisonError
 from garrison._simulations.data_hash import DataHash
 from garrison._simulations.held_out import HeldOut
+from garrison._simulations.plain_data import copied, is_plain
 from garrison._simulations.readings import Readings
 
 Collate = Callable[[list[Any]], Any]
@@ -59,7 +61,10 @@ class Examples:
         for number, name in enumerate(named):
             part = _PARTS.get(name.partition("[")[0], "train")
             self.parts.setdefault(part, []).append(number)
-        self._sets = list(named.values())
+        self.names, self._sets = list(named), list(named.values())
+        self._are_plain = list(map(is_plain, self._sets))
+        self.reading: Callable[[Iterable[int]], AbstractContextManager[Any]] = nullcontext
+        """Surrounds each reading of single examples, and gets the numbers of their data sets."""
         self._collate = collate or _stack
         self.starts = [0, *itertools.accumulate(map(len, self._sets))]
         self._starts = np.array(self.starts)
@@ -81,6 +86,14 @@ class Examples:
 
     def data_set(self, number: int) -> Any:
         return self._sets[number]
+
+    def is_plain(self, number: int) -> bool:
+        """Whether reading a data set runs no code of the user's, and its examples can be copied."""
+        return self._are_plain[number]
+
+    def sets_of(self, indices: NDArray[np.int64]) -> list[int]:
+        numbers: list[int] = np.unique(self._locate(indices)[0]).tolist()
+        return numbers
 
     def test(self) -> Any:
         """The test examples, as `subset` gives them."""
@@ -111,15 +124,26 @@ class Examples:
         return owners.astype(np.int64)
 
     def subset(self, indices: NDArray[np.int64]) -> Any:
-        """A data set for the user's functions. What lies in a TensorDataset comes as one."""
+        """A data set for the user's functions, which is a copy if the examples are plain.
+
+        What lies in a TensorDataset comes as one.
+        """
         owners, within = self._locate(indices)
-        data, *others = (self._sets[k] for k in np.unique(owners))
-        is_whole = not others and np.array_equal(within, np.arange(len(data)))
-        if is_whole and type(data) is TensorDataset:
-            return data
-        if self._collate is _stack and all(map(_lies_in_tensors, (data, *others))):
+        numbers = self.sets_of(indices)
+        sets = [self._sets[k] for k in numbers]
+        is_whole = len(sets) == 1 and np.array_equal(within, np.arange(len(sets[0])))
+        if is_whole and type(sets[0]) is TensorDataset:
+            return TensorDataset(*copied(sets[0].tensors))
+        if self._collate is _stack and all(map(_lies_in_tensors, sets)):
             return TensorDataset(*self.batch(indices))
-        return data if is_whole else Subset(ConcatDataset(self._sets), indices.tolist())
+        if all(map(self.is_plain, numbers)):
+            return copied([self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)])
+        if is_whole:
+            return sets[0]
+        starts = np.cumsum([0, *map(len, sets)])
+        return Subset(
+            ConcatDataset(sets), (starts[np.searchsorted(numbers, owners)] + within).tolist()
+        )
 
     def _locate(self, indices: NDArray[np.int64]) -> tuple[NDArray[np.intp], NDArray[np.int64]]:
         """The number of each example's data set, and its index there."""
@@ -130,10 +154,12 @@ class Examples:
         if (found := self.gather(indices)) is not None:
             return found
         owners, within = self._locate(indices)
-        examples = [self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)]
-        for readings in self._readings.values():
-            readings.note(indices.tolist(), examples)
-        return self.join(examples)
+        with self.reading(set(owners.tolist())):
+            examples = [self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)]
+            for readings in self._readings.values():
+                readings.note(indices.tolist(), examples)
+            # The user's function may change them, or pass them on to a poison that does
+            return self.join(examples if self._collate is _stack else copied(examples))
 
     def augmentation_warnings(self, validates: bool) -> list[str]:
         """Says which held-out examples have differed between two readings."""
@@ -154,7 +180,10 @@ class Examples:
 
     def _example(self, index: int) -> Any:
         (owner,), (within,) = self._locate(np.array([index]))
-        return self._sets[owner][int(within)]
+        with self.reading([owner]):
+            # Each reading finds a data set's own generator in the same state
+            self._sets[owner][int(within)]
+            return copied(self._sets[owner][int(within)])
 
     def gather(self, indices: NDArray[np.int64]) -> tuple[Any, Any] | None:
         """A batch without a loop over its examples; None unless they lie in tensors of one form."""

@@ -1,7 +1,7 @@
 """Seeds the global random generators for a simulation, and gives them back to the user."""
 
 import random
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import numpy as np
@@ -10,19 +10,29 @@ import torch
 from garrison._accelerator import generator_states, set_generator_states
 
 
-@contextmanager
-def own_randomness() -> Iterator[None]:
-    """Gives the user's generators back as they were, since each batch seeds them."""
+def generator_reset() -> Callable[[], None]:
+    """Returns a function that gives all generators their present states."""
     pythons, numpys = random.getstate(), np.random.get_state()
     torchs, cards = torch.get_rng_state(), generator_states()
-    try:
-        with torch.enable_grad():
-            yield
-    finally:
+
+    def reset() -> None:
         random.setstate(pythons)
         np.random.set_state(numpys)
         torch.set_rng_state(torchs)
         set_generator_states(cards)
+
+    return reset
+
+
+@contextmanager
+def own_randomness() -> Iterator[None]:
+    """Gives the user's generators back as they were, since each batch seeds them."""
+    reset = generator_reset()
+    try:
+        with torch.enable_grad():
+            yield
+    finally:
+        reset()
 
 
 @contextmanager

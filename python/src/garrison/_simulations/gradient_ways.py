@@ -3,9 +3,9 @@
 import math
 import warnings
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
-from typing import Any, NamedTuple, Protocol
+from contextlib import contextmanager, nullcontext
+from dataclasses import dataclass, replace
+from typing import Any, ClassVar, NamedTuple, Protocol
 
 import torch
 from torch import Tensor
@@ -13,7 +13,9 @@ from torch.func import functional_call, grad_and_value, vmap
 
 from garrison._batches import each_tensor
 from garrison._simulations.flat_model import Batch, FlatModel, Loss, flatten, unflatten
-from garrison._simulations.generators import own_randomness
+from garrison._simulations.generators import generator_reset
+from garrison._simulations.memories import ClientMemory
+from garrison._simulations.operations import OnlyTested, Untested
 
 type Rows = Tensor | Sequence[Tensor]
 """A matrix, or its rows one by one."""
@@ -21,16 +23,36 @@ type Rows = Tensor | Sequence[Tensor]
 
 @dataclass(frozen=True)
 class Batches:
-    """The batches of `count` workers, who have each asked for `size` examples."""
+    """The batches of some workers, who have each asked for `size` examples."""
 
-    count: int
+    memories: Sequence[ClientMemory]
     size: int
     draw: Callable[[int], Batch]
     """Seeds the generators for a worker, and makes its batch. The model's draws must follow."""
     stacked: Callable[[], Batch | None]
     """All batches at once along a new first axis, if they lie in tensors. It seeds nothing."""
-    interlude: int | None = None
-    """Equal for steps between which no code of the user's has run but the model and the loss."""
+
+    @property
+    def count(self) -> int:
+        return len(self.memories)
+
+    def remembered(self) -> Batches:
+        """The same, where the user's code makes a batch once, however often it is drawn."""
+        drawn: dict[int, tuple[Batch, Callable[[], None]]] = {}
+
+        def copy(batch: Batch) -> Batch:
+            # A collate_fn may fill the same tensors again, and a model may change its inputs
+            copied: Batch = each_tensor(torch.clone, batch, tuples_as=tuple)
+            return copied
+
+        def draw(k: int) -> Batch:
+            if k in drawn:
+                drawn[k][1]()
+            else:
+                drawn[k] = copy(self.draw(k)), generator_reset()
+            return copy(drawn[k][0])
+
+        return replace(self, draw=draw)
 
 
 class Results(NamedTuple):
@@ -40,8 +62,15 @@ class Results(NamedTuple):
     states: Tensor
     losses: Tensor
 
+    @staticmethod
+    def of(count: int, dimension: int, state: Tensor) -> Results:
+        """Room for some workers, on the state's device."""
+        return Results(*(state.new_empty(count, *rest) for rest in ([dimension], state.shape, [])))
+
 
 class Way(Protocol):
+    name: ClassVar[str]
+
     def compute(self, state: Tensor, batches: Batches, out: Results) -> None:
         """Each worker starts from `state`, and the model has the weights."""
 
@@ -75,14 +104,21 @@ class PureLoss(torch.nn.Module):  # type: ignore[misc]
             if id(tensor) in places
         }
 
-    def forward(self, batch: Batch) -> Tensor:
-        return self._loss(self.model, batch).reshape(())
+    def forward(self, batch: Batch, is_shared: bool) -> Tensor:
+        with OnlyTested() if is_shared else nullcontext():
+            return self._loss(self.model, batch).reshape(())
 
-    def at(self, weights: list[Tensor], state: list[Tensor], batch: Batch) -> Tensor:
-        """Updates `state` in place."""
+    def at(
+        self, weights: list[Tensor], state: list[Tensor], batch: Batch, *, is_shared: bool = True
+    ) -> Tensor:
+        """Updates `state` in place. `is_shared` says that this call serves several workers."""
         given = *weights, *state
         tensors = {name: given[place] for name, place in self._places.items()}
-        loss: Tensor = functional_call(self, tensors, (batch,), tie_weights=False)
+        loss: Tensor = functional_call(self, tensors, (batch, is_shared), tie_weights=False)
+        # A layer may have replaced its buffer
+        for name, place in self._places.items():
+            if tensors[name] is not given[place]:
+                raise Untested(f"replaces {name}")
         return loss
 
     def weights(self) -> list[Tensor]:
@@ -97,20 +133,10 @@ class PureLoss(torch.nn.Module):  # type: ignore[misc]
 
 
 @dataclass(frozen=True)
-class Plain:
-    """One worker after the other."""
-
-    one: OneWorker
-
-    def compute(self, state: Tensor, batches: Batches, out: Results) -> None:
-        for k in range(batches.count):
-            self.one(state, batches.draw(k), out, k)
-
-
-@dataclass(frozen=True)
 class ChannelsLast:
-    """The same with images whose channels lie side by side, which a processor pools faster."""
+    """One worker at a time, with a layout of images that a processor pools faster."""
 
+    name: ClassVar[str] = "channels-last"
     one: OneWorker
     checked_form: list[Any]
 
@@ -130,6 +156,7 @@ def channels_last(batch: Batch) -> Batch:
 class Vectorized:
     """Up to `most` workers in one pass of `vmap`, which refuses a model that draws."""
 
+    name: ClassVar[str] = "vmap"
     one: OneWorker
     checked_form: list[Any]
     loss: PureLoss
@@ -146,8 +173,7 @@ class Vectorized:
             alike = {}
             for k in range(batches.count)[group]:
                 if form(batch := batches.draw(k)) == self.checked_form:
-                    # A collate_fn may fill the same tensors again
-                    alike[k] = each_tensor(torch.clone, batch)
+                    alike[k] = batch
                 else:
                     self.one(state, batch, out, k)
             if alike:
@@ -195,6 +221,8 @@ class Replayed:
     A replay reads the card's generator as it is then, so dropout has the masks of the plain way.
     """
 
+    name: ClassVar[str] = "cuda-graph"
+
     def __init__(self, one: OneWorker, loss: PureLoss, state: Tensor, batch: Batch) -> None:
         self._one, self._loss, self._form = one, loss, form(batch)
         self._state, self._batch = state.clone(), each_tensor(torch.clone, batch)
@@ -210,26 +238,16 @@ class Replayed:
         self._value.copy_(value.detach())
 
     def compute(self, state: Tensor, batches: Batches, out: Results) -> None:
-        """Raises an error if the graph is out of date, since it holds Python's numbers fixed."""
         self._state.copy_(state)
-        checked: tuple[int, Tensor] | None = None
         for k in range(batches.count):
             if form(batch := batches.draw(k)) != self._form:
                 self._one(state, batch, out, k)
                 continue
             each_tensor(Tensor.copy_, self._batch, batch)
-            if checked is None:
-                with own_randomness():
-                    eager = self._loss.at(self._loss.weights(), self._loss.state(state), batch)
-                checked = k, eager.detach().float()
-                del eager
             self._replay()
             out.rows[k].copy_(self._row)
             out.states[k].copy_(self._new_state)
             out.losses[k].copy_(self._value)
-        # Both run the same kernels, which may only add in another order
-        if checked and not out.losses[checked[0]].isclose(checked[1], 1e-6, 0, equal_nan=True):
-            raise RuntimeError("the graph's loss differs from the model's")
 
 
 def capture(work: Callable[[], None], device: torch.device) -> Callable[[], None]:

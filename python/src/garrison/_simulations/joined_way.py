@@ -5,7 +5,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, ClassVar
 
 import torch
 from torch import Tensor
@@ -20,6 +20,8 @@ from garrison._simulations.gradient_ways import Results, Rows, Vectorized, colum
 @dataclass(frozen=True)
 class Joined(Vectorized):
     """Only the forward pass runs under `vmap`, which keeps the workers' examples apart."""
+
+    name: ClassVar[str] = "joined"
 
     def _together(self, state: Tensor, batch: Batch, out: Results, places: Sequence[int]) -> None:
         count, shared = len(places), self.loss.flat.weights
@@ -97,8 +99,6 @@ class _DenseLayers(TorchFunctionMode):  # type: ignore[misc]
             is_single = weight.dtype == torch.float32 and not torch.is_autocast_enabled("cpu")
             if is_trained and is_single and weight.ndim == 2:
                 return _MappedDense.apply(self._gradients[id(weight)], x, weight, bias)
-        elif function == Tensor.requires_grad.__get__:
-            raise RuntimeError("under vmap, no tensor seems to require a gradient")
         return function(*arguments, **keywords or {})
 
 

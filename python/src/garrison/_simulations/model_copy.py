@@ -9,6 +9,8 @@ from typing import Any
 import torch
 
 from garrison._errors import GarrisonError
+from garrison._simulations.frozen_base import FrozenBase
+from garrison._simulations.isolation.spares import Spares
 from garrison._simulations.reach import Reach
 
 LOSS_REMEDY = "write loss(outputs, targets, model), which gets the copy"
@@ -18,13 +20,21 @@ _HOOK_REMEDY = "use the module that a hook gets as its argument, or `self`"
 class ModelCopy:
     """The module that trains, beside the one that the user gave, which stays unchanged."""
 
-    def __init__(self, given: Any) -> None:
+    def __init__(self, given: Any, spares: Spares) -> None:
         self._given = given
-        self._twins: dict[int, Any] = {}
-        self.model = copy.deepcopy(given, self._twins).eval()
+        self.base = FrozenBase(given, spares)
+        self._twins: dict[int, Any] = dict(self.base.twins)
+        self.model = copy.deepcopy(given, self._twins)
+        self.set_mode(False)
         self._given_weights = [weight for weight in given.parameters() if weight.requires_grad]
         self._is_teacher = self._is_harmless = self._has_sought_others = False
         self._copy_gradient_hooks()
+
+    def set_mode(self, training: bool) -> None:
+        """Sets the mode that the module has between calls."""
+        self.model.train(training)
+        # Some adapters merge into their base for evaluations
+        self.base.own_changed()
 
     def _copy_gradient_hooks(self) -> None:
         """PyTorch copies the hooks of layers, but not those of tensors."""

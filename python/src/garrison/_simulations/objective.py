@@ -9,9 +9,15 @@ from numpy.typing import NDArray
 from torch import nn
 from torch.nn import functional
 
+from garrison._batches import leaves
 from garrison._bridge.part import parameters
 from garrison._errors import GarrisonError
 from garrison._simulations.client_loss import ClientLoss, models_loss
+
+# The default of PythonExperiment.java
+_EVAL_BATCH = 128
+# An evaluation's outputs may have so many values, but only so few if training has smaller batches
+_MOST_OUTPUTS, _FEW_OUTPUTS = 2**26, 2**12
 
 
 def forward(model: Any, inputs: Any) -> Any:
@@ -61,6 +67,19 @@ class Objective:
                 self.classes, self.has_outputs = 2 * self._is_binary, True
             elif outputs.ndim == 2 and not targets.is_floating_point():
                 self.classes, self.has_outputs = outputs.shape[1], True
+        self.has_tokens = any(
+            torch.is_tensor(part) and not part.is_floating_point() and part.numel() > count
+            for part in leaves(targets)
+        )
+        """Whether an example has several classes as its targets."""
+        self._width = max(1, sum(p.numel() for p in leaves(outputs) if torch.is_tensor(p)) // count)
+
+    def eval_batch_size(self, training_size: int) -> int:
+        """Outputs for each token or pixel soon outweigh the model, but fit at training's size."""
+        size = min(_EVAL_BATCH, max(1, _MOST_OUTPUTS // self._width))
+        return (
+            size if self.has_outputs else min(size, max(training_size, _FEW_OUTPUTS // self._width))
+        )
 
     def check(self, targets: NDArray[np.float32]) -> None:
         wrong = (

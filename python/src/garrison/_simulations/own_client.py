@@ -9,7 +9,7 @@ from garrison._bridge.part import parameters
 from garrison._client_state import asked_for
 from garrison._errors import GarrisonError
 from garrison._simulations.client_copy import ClientCopy
-from garrison._simulations.client_memory import ClientMemory
+from garrison._simulations.memories import ClientMemory
 from garrison._simulations.task import Function, Task
 from garrison._sites.model.layout import Tensors
 from garrison._sites.scores import number
@@ -50,8 +50,11 @@ def is_client(attack: Any) -> bool:
 class OwnClient:
     """The functions of one command."""
 
-    def __init__(self, task: Task, options: dict[str, Any]) -> None:
-        """Takes from the options what only the client reads, and adds those that it implies."""
+    def __init__(self, task: Task, options: dict[str, Any], resumes: bool) -> None:
+        """Takes from the options what only the client reads, and adds those that it implies.
+
+        `resumes` says whether the command is one run, which may go on from a checkpoint.
+        """
         for reason, names in _DOES_IT.items():
             for name in filter(options.get, names.split()):
                 raise GarrisonError(f"{name}: not with client=, since your function {reason}")
@@ -66,6 +69,7 @@ class OwnClient:
         self.implied = [name for name in _LOCAL if options.get(name) is None]
         options |= dict.fromkeys(self.implied, 1)
         self._until, self._length = options.get("until_step"), options.get("max_step")
+        self._resumes = resumes
 
     def _refuse_repeats(self) -> None:
         for name in self._repeating:
@@ -94,8 +98,11 @@ class OwnClient:
             asked = asked_for(given) | (parameters(given).keys() & {"round"})
             self._copies[name] = ClientCopy(name, given), asked
         copy, asked = self._copies[name]
+        if self._until is None and self._length is not None and int(self._length) > 0:
+            # A resumed run makes that many further steps
+            self._until = int(self._length) + (work[0] if self._resumes else 0)
         model.zero_grad()
-        offered: dict[str, Any] = {"worker": memory.worker, "state": memory.state}
+        offered: dict[str, Any] = {"worker": memory.name.worker, "state": memory.state}
         if "round" in asked:
             offered["round"] = self._round(model, *work)
         with copy.having(memory.attributes) as function:
@@ -109,9 +116,6 @@ class OwnClient:
         return number("client: the loss", loss.detach() if hasattr(loss, "detach") else loss)
 
     def _round(self, model: Any, step: int, steps: int, rate: float) -> SimulatedRound:
-        if self._until is None and self._length is not None and int(self._length) > 0:
-            # A resumed run makes that many further steps
-            self._until = step + int(self._length)
         return SimulatedRound(
             step,
             None if "local_steps" in self.implied else steps,

@@ -1,7 +1,8 @@
 """Calls the user's function for scores, whose result is read as a site's is."""
 
-import copy
 import re
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from typing import Any
 
 import torch
@@ -22,9 +23,15 @@ def own_scores(evaluate: Function, model: Any, data: Any, **keywords: Any) -> Sc
 
 
 def check_metric(
-    metric: str, evaluate: Function | None, model: Any, data: Any, scores_workers: bool
+    metric: str,
+    evaluate: Function | None,
+    trial: Callable[[], AbstractContextManager[tuple[Any, Any]]],
+    scores_workers: bool,
 ) -> None:
-    """Refuses to judge by a score that the function lacks, or whose direction is unknown."""
+    """Refuses to judge by a score that the function lacks, or whose direction is unknown.
+
+    `trial` lends a model and its test examples.
+    """
     name = re.sub("^(max|min):", "", metric)
     if "-worker-" in name and RESERVED.fullmatch(name) and not scores_workers:
         raise GarrisonError(f'metric: "{metric}" needs local=, or a test set for each worker')
@@ -36,7 +43,8 @@ def check_metric(
         raise GarrisonError(f'metric: "{metric}" names a score of your own; give evaluate=')
     offered: dict[str, Any] = {"worker": 0, "state": {}}
     keywords = {key: offered[key] for key in asked_for(evaluate)}
-    names = list(own_scores(evaluate, copy.deepcopy(model), data, **keywords))
+    with trial() as (model, data):
+        names = list(own_scores(evaluate, model, data, **keywords))
     if scores_workers:
         kinds = {True: ("mean", "worst"), False: ("mean", "min", "max")}
         for own in names.copy():

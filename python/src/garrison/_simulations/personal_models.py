@@ -2,7 +2,7 @@
 
 import copy
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
@@ -14,11 +14,14 @@ from numpy.typing import NDArray
 from garrison._bridge.connection import Connection
 from garrison._client_state import asked_for
 from garrison._errors import GarrisonError
-from garrison._simulations.client_memory import ClientMemory
 from garrison._simulations.examples import Examples
+from garrison._simulations.isolation.spares import Spares
+from garrison._simulations.isolation.watch import Watch
+from garrison._simulations.memories import ClientMemory, Memories, Name
 from garrison._simulations.reports import PersonalModel
 from garrison._simulations.score_names import STANDARD
 from garrison._simulations.task import Task
+from garrison._simulations.worker_module import MODEL
 from garrison._sites.model.description import state_of
 from garrison._sites.model.names import in_layers
 from garrison._sites.scores import Scores
@@ -41,7 +44,7 @@ class PersonalModels:
         self.evaluate_asks = set() if task.evaluate is None else asked_for(task.evaluate)
         self.are_scored = bool(self.local or self.evaluate_asks or examples.own_tests)
         self._initial: dict[str, Any] = {}
-        self._honest: dict[int, ClientMemory] = {}
+        self._honest: dict[int, Name] = {}
         self._scores: dict[int, Scores] = {}
         self._owns_data = len(examples.parts["train"]) == int(options.get("nb_workers") or 0)
         if self.local and task.client is None:
@@ -55,10 +58,10 @@ class PersonalModels:
             raise GarrisonError("trainer: only the usual server scores each worker; leave it out")
 
     def read(self, jvm: Connection) -> None:
-        """Reads the memories of the honest workers, for the evaluations that follow."""
-        memories = [ClientMemory.read(jvm) for _ in range(jvm.read_int())]
-        self._honest = {memory.worker or 0: memory for memory in memories}
-        jvm.write(len(memories))
+        """Reads the names of the honest workers, for the evaluations that follow."""
+        names = [Name.read(jvm)._replace(is_trial=True) for _ in range(jvm.read_int())]
+        self._honest = {name.worker or 0: name for name in names}
+        jvm.write(len(names))
 
     @property
     def honest(self) -> list[int]:
@@ -83,13 +86,11 @@ class PersonalModels:
             torch.clear_autocast_cache()
             self._model.load_state_dict(local, strict=False)
 
-    @contextmanager
-    def scoring(self, worker: int) -> Iterator[dict[str, Any]]:
-        """The same for an honest worker. Yields the keywords for `evaluate`."""
-        memory = self._honest[worker]
+    def scored_memory(self, worker: int, memories: Memories) -> tuple[ClientMemory, dict[str, Any]]:
+        """A copy of an honest worker's memory, and the keywords for `evaluate`."""
+        memory = memories.open(self._honest[worker], with_state="state" in self.evaluate_asks)
         offered = {"worker": worker, "state": memory.state}
-        with self.using(memory):
-            yield {name: copy.deepcopy(offered[name]) for name in self.evaluate_asks}
+        return memory, {name: offered[name] for name in self.evaluate_asks}
 
     def scorers(self, indices: NDArray[np.int64]) -> NDArray[np.int64]:
         """The worker whose model scores each example: its owner, or the honest ones in turn."""
@@ -118,16 +119,23 @@ class PersonalModels:
             found |= {f"worker-{k}-{name}": float(v) for k, v in zip(scores, values, strict=True)}
         return found
 
-    def results(self) -> list[PersonalModel]:
-        """As of the latest evaluation, with the model's current shared layers."""
-        return [
-            PersonalModel(worker, scores, memory.state, partial(_joined, self._model, memory.local))
-            for worker, scores in self._scores.items()
-            if (memory := self._honest.get(worker))
-        ]
+    def results(self, shared: Callable[[], Any], memories: Memories) -> list[PersonalModel]:
+        """As of the latest evaluation. `shared` returns the trained module."""
+        found = []
+        for worker, scores in self._scores.items():
+            if name := self._honest.get(worker):
+                memory = memories.open(name)
+                build = partial(_joined, shared, memory.local, memory.edits.get(MODEL, {}))
+                found.append(PersonalModel(worker, scores, memory.state, build))
+        return found
 
 
-def _joined(shared: Any, local: Mapping[str, Any]) -> Any:
-    model = copy.deepcopy(shared)
+def _joined(shared: Callable[[], Any], local: Mapping[str, Any], edits: dict[str, Any]) -> Any:
+    model = copy.deepcopy(shared())
+    if edits:
+        Watch({MODEL: model}, Spares(), enters_tensors=True).apply(edits)
+        # A parameter that the worker has replaced has the values of its last round
+        weights = {name: w for name, w in shared().named_parameters() if w.requires_grad}
+        model.load_state_dict(weights, strict=False)
     model.load_state_dict(local, strict=False)
-    return model
+    return model.eval()

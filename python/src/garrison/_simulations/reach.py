@@ -119,7 +119,7 @@ class Reach:
         elif isinstance(value, staticmethod | classmethod):
             yield value.__func__
         elif isinstance(value, types.ModuleType):
-            if _is_users(value.__name__):
+            if is_users(value.__name__):
                 self._modules.append(value)
             else:
                 yield _library(value.__name__)
@@ -152,7 +152,7 @@ class Reach:
 
 def _of_function(function: types.FunctionType) -> Iterator[Any]:
     scope = function.__globals__
-    if _is_users(scope.get("__name__")):
+    if is_users(scope.get("__name__")):
         yield from (function.__code__, function.__defaults__, function.__kwdefaults__)
         yield vars(function)
         yield from _globals(function.__code__, scope)
@@ -196,7 +196,7 @@ def _imported(name: str, level: Any, names: Any, package: str | None) -> Iterato
 
 
 def _of_class(kind: type) -> Iterator[Any]:
-    if not _is_users(kind.__module__):
+    if not is_users(kind.__module__):
         yield kind.__qualname__, _library(kind.__module__)
         return
     yield kind.__bases__
@@ -207,13 +207,13 @@ def _of_object(value: Any) -> Iterator[Any]:
     """Yields the state that a pickle would hold. A file or a lock counts only by its type."""
     yield type(value)
     attributes = getattr(value, "__dict__", {})
-    if "__wrapped__" in attributes and not _is_users(type(value).__module__):
+    if "__wrapped__" in attributes and not is_users(type(value).__module__):
         yield attributes["__wrapped__"]
         return
     if isinstance(value, torch.jit.ScriptFunction):
         yield value.code
         return
-    if _is_users(type(value).__module__):
+    if is_users(type(value).__module__):
         # Its own __getstate__ may leave some out
         yield attributes
     with suppress(Exception):  # Each class refuses a pickle in its own way
@@ -234,7 +234,7 @@ def _is_installed(file: Any) -> bool:
     return bool({"site-packages", "dist-packages"} & set(Path(str(file)).parts))
 
 
-def _is_users(module: str | None) -> bool:
+def is_users(module: str | None) -> bool:
     file = getattr(sys.modules.get(str(module)), "__file__", "")
     return module == "__main__" or not (_is_standard(module) or _is_installed(file))
 

@@ -34,8 +34,7 @@ class PersonalModel:
 class Simulation:
     """A finished run of `simulate`. Each list of rows fits `pandas.DataFrame`."""
 
-    model: Any = field(repr=False)
-    """A trained copy of the module, in evaluation mode."""
+    _model: Callable[[], Any] = field(repr=False)
     history: list[dict[str, Any]] = field(repr=False)
     """A row for each evaluation, with its `step`, `loss`, any `accuracy`, and the other scores."""
     steps: list[dict[str, Any]] = field(repr=False)
@@ -48,6 +47,13 @@ class Simulation:
     """All that the run concluded. None only if an earlier release of Garrison made the run."""
     personal: list[PersonalModel] = field(default_factory=list, repr=False)
     """An entry for each honest worker, if workers are scored."""
+    gradients: str | None = field(default=None, repr=False)
+    """The way of the last step's gradients, like `"plain"` or `"vmap"`. None with a client."""
+
+    @property
+    def model(self) -> Any:
+        """A trained copy of the module, in evaluation mode."""
+        return self._model()
 
 
 @dataclass(frozen=True)

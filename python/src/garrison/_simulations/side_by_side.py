@@ -1,17 +1,18 @@
 """Gives each core its own worker, which is faster than sharing every kernel among the cores."""
 
-import random
 import threading
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, ClassVar
 
-import numpy as np
 import torch
 from torch import Tensor
 
 from garrison._batches import each_tensor
 from garrison._simulations.flat_model import Batch, FlatModel, Loss, flatten
 from garrison._simulations.gradient_ways import Batches, OneWorker, Results, channels_last, form
+from garrison._simulations.isolation.spares import Spares
+from garrison._simulations.isolation.watch import Watch
+from garrison._simulations.purity import Impure, without_draws
 from garrison._simulations.threads import Lanes, one_thread
 
 
@@ -22,6 +23,7 @@ class SideBySide:
     A result does not depend on the thread that computes it.
     """
 
+    name: ClassVar[str] = "threads"
     one: OneWorker
     checked_form: list[Any]
     flat: FlatModel
@@ -39,23 +41,22 @@ class SideBySide:
         else:
             for k in range(batches.count):
                 if form(batch := batches.draw(k)) == self.checked_form:
-                    # A collate_fn may fill the same tensors again
-                    alike[k] = each_tensor(torch.clone, batch)
+                    alike[k] = batch
                 else:
                     self.one(state, batch, out, k)
         if alike:
-            before = _generators()
-            self._together(state, alike, out)
-            if _generators() != before:
-                raise RuntimeError("the model has drawn random numbers")
+            with without_draws():
+                self._together(state, alike, out)
 
     def _together(self, state: Tensor, batches: dict[int, Batch], out: Results) -> None:
-        # They are made anew at each step, since the user's other functions may change the model
         twins = threading.local()
+        shared = set(map(id, self.flat.constants()))
 
         def compute(place: int) -> None:
             if not hasattr(twins, "own"):
-                twins.own = self.flat.twin()
+                twins.own = own = self.flat.twin()
+                roots = {"model": own.module}
+                twins.watch = Watch(roots, Spares(), skipped=shared, reloaded=own.state())
             twin, batch = twins.own, batches[place]
             twin.load_state(state)
             # Views of one tensor would share the count of changes that autograd checks
@@ -64,10 +65,8 @@ class SideBySide:
             flatten(torch.autograd.grad(loss, twin.weights), out.rows[place])
             flatten(twin.state(), out.states[place])
             out.losses[place] = loss.detach().reshape(())
+            twin.put_buffers_back()
+            if changed := twins.watch.change():
+                raise Impure(f"changes {changed}")
 
         self.lanes.run(compute, batches, min(self.most, len(batches)))
-
-
-def _generators() -> Any:
-    _, keys, *numpys = np.random.get_state()
-    return random.getstate(), keys.tobytes(), numpys, torch.get_rng_state().numpy().tobytes()

@@ -3,10 +3,10 @@
 import logging
 import re
 import sys
-from collections.abc import Iterator, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import torch
@@ -25,23 +25,28 @@ from garrison._errors import GarrisonError
 from garrison._simulations.array_triggers import ArrayTriggers
 from garrison._simulations.attacked_examples import Asked, AttackedExamples
 from garrison._simulations.client_loss import ClientLoss, models_loss
-from garrison._simulations.client_memory import ClientMemory
+from garrison._simulations.client_rounds import ClientRounds
 from garrison._simulations.examples import Examples
 from garrison._simulations.flat_model import Batch, FlatModel
 from garrison._simulations.generators import own_randomness, seed_all, seeded
 from garrison._simulations.gradient_ways import Batches, Rows
+from garrison._simulations.memories import ClientMemory, Memories
 from garrison._simulations.model_scores import ModelScores
 from garrison._simulations.objective import Objective, forward, outputs_of
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.own_client import OwnClient, is_client
 from garrison._simulations.partitions import divide
 from garrison._simulations.personal_models import PersonalModels
+from garrison._simulations.purity import probing
+from garrison._simulations.reports import PersonalModel
 from garrison._simulations.requests import Request, read_request
 from garrison._simulations.shared_rows import SharedRows
 from garrison._simulations.step_gradients import LOG, StepGradients
 from garrison._simulations.task import Task
 from garrison._simulations.task_code import TaskCode
 from garrison._simulations.threads import Lanes, leave_core_to_jvm
+from garrison._simulations.worker_data import WorkerData
+from garrison._simulations.worker_module import LOSS, WorkerModule
 from garrison.torch import save
 
 # The value of WithheldLoss.java
@@ -50,8 +55,6 @@ _WITHHELD = np.array([0x7FC0_1055], np.uint32).view(np.float32)
 _TRIED = 32
 # The default of Flags.java
 _DEFAULT_BATCH = 32
-# That of PythonExperiment.java
-_DEFAULT_EVAL_BATCH = 128
 # A sample of a row takes one value in so many
 _SAMPLED = 1009
 # So many values of gradients wait for the JVM at most, unless one gradient has more
@@ -60,6 +63,15 @@ _WAITING_ON_CPU, _WAITING_ON_CARD = 2**26, 2**28
 _SHARED = 2**24
 # In place of that file's name
 _TRAVELLING = ""
+
+
+class Trained(NamedTuple):
+    """What outlives the workers of a training."""
+
+    model: Callable[[], Any]
+    personal: list[PersonalModel]
+    score_names: list[str]
+    gradients: str | None
 
 
 class SimulatedWorkers:
@@ -80,6 +92,7 @@ class SimulatedWorkers:
         self._code, self._model = code, code.copy.model
         self._examples, self._trigger, self._functions = examples, task.trigger, functions
         self._loss = ClientLoss(task.loss, self._model)
+        self._folder, self._data = folder, WorkerData(examples, code.spares)
         self._file = folder / "initial.safetensors"
         self._arrays = ArrayTriggers(examples)
         self._device = next(self._model.parameters()).device
@@ -101,10 +114,10 @@ class SimulatedWorkers:
         """Whether the runs make only a few passes over a step's rows."""
         self._threads, self._keeps_rows = torch.get_num_threads(), False
         self._lanes = Lanes()
-        # The slot whose weights the model has, if the last request about it was a client's
-        self._reloaded_slot = 0
-        # Rises wherever the user's other functions or data sets may run
-        self._interlude = 0
+        self._gradients: StepGradients | None = None
+        self.is_plain = False
+        """Whether the user wants no other way to compute gradients than the plain one."""
+        self.resumes_with_changes = False
         self.batch_size: Any = None
         """That of the options, if they have one."""
         self.eval_batch_size: Any = None
@@ -112,7 +125,6 @@ class SimulatedWorkers:
         """The names that the user's function for scores returned last."""
 
     def answer(self, request: str, jvm: Connection) -> None:
-        self._interlude += request != "gradients"
         match request:
             case "gradients":
                 self._send_gradients(self._read_request(jvm), jvm)
@@ -120,8 +132,8 @@ class SimulatedWorkers:
                 jvm.write(self._takes_offsets())
             case "evaluate":
                 self._evaluate(jvm)
-            case "client" if self._client:
-                self._train_client(self._client, jvm)
+            case "client" if self._rounds:
+                self._train_client(self._rounds, jvm)
             case "own-scores" | "success":
                 self._score(request, jvm)
             case "gives":
@@ -166,29 +178,43 @@ class SimulatedWorkers:
             case "result":
                 self._result = jvm.read_array(self._flat.dimension + self._flat.state_size)
                 jvm.write(self.exports)
-            case _ if not self._callbacks.answer(request, jvm):
+            case _ if not (
+                self._callbacks.answer(request, jvm) or self._memories.answer(request, jvm)
+            ):
                 raise GarrisonError("the server is of another version; install both from one place")
 
     def _answer_within_call(self, request: str, jvm: Connection) -> bool:
         if self._memory.answer(request, jvm):
             return True
-        self._interlude += 1
         # The draws of the attack or rule must go on where they were
         with own_randomness():
             self.answer(request, jvm)
-        self._interlude += 1
         return True
 
     def close(self) -> None:
+        """Also frees the tensors, which would otherwise wait until Python collects cycles."""
         self._lanes.close()
+        if self._gradients is not None:
+            self._gradients.close()
+        self._examples.reading = nullcontext
+        vars(self).clear()
 
-    def trained(self) -> Any:
-        if self._result is None:
-            raise GarrisonError("the run ended without a model; its output says why")
+    def trained(self) -> Trained | None:
+        """None if the JVM has sent no model."""
+        if self._result is None or self._gradients is None:
+            return None
         result = torch.from_numpy(self._result)
         self._flat.load_weights(result[: self._flat.dimension])
         self._flat.load_state(result[self._flat.dimension :])
-        return self._model.eval()
+        self._model.zero_grad()
+        self._code.copy.set_mode(False)
+        model = self._code.copy.base.hand_over(self._model)
+        personal = self.personal.results(model, self._memories)
+        way = None if self._client else self._gradients.way
+        return Trained(model, personal, self.score_names, way)
+
+    def _probing(self) -> AbstractContextManager[None]:
+        return probing(self._model, {LOSS: self._loss.given}, self._code.spares)
 
     @property
     def _tuples_as(self) -> type:
@@ -212,9 +238,9 @@ class SimulatedWorkers:
     def _takes_offsets(self) -> bool:
         if self._loss.given is models_loss:
             return False
-        with own_randomness(), torch.no_grad():
+        with own_randomness(), self._probing(), torch.no_grad():
             inputs, targets = self._on_device(self._first_batch())
-            return self._objective.takes_offsets(forward(self._model, inputs), targets)
+            return self._objective.takes_offsets(forward(self._model.eval(), inputs), targets)
 
     def _try_lists_then_tuples(self, batch: Any) -> tuple[Any, Objective]:
         """Settles `keep_tuples`. Models were written for both forms, since releases gave both."""
@@ -238,10 +264,8 @@ class SimulatedWorkers:
         with self._seeded(seed):
             return self._code.copy.draw_like(self._model_fn)
 
-    def _describe(self, jvm: Connection) -> None:
-        if self._model_fn is not None:
-            # The given weights play no part then, so they must not tell stored runs apart
-            self._code.copy.load_trained(self._draw_model(0))
+    def _inspect(self) -> Any:
+        """Reads all examples, and finds out what the outputs mean. Returns a batch's inputs."""
         batch = self._first_batch()
         if self._keep_tuples is None and any(map(has_plain_tuple, batch)):
             inputs, objective = self._try_lists_then_tuples(batch)
@@ -260,8 +284,16 @@ class SimulatedWorkers:
         )
         self._objective = objective
         self._loss.settle(self._try_loss)
-        parts = self._examples, self._attacked, objective, self.personal
-        self._scores = ModelScores(self._model, self._task, *parts, self._on_device)
+        return inputs
+
+    def _describe(self, jvm: Connection) -> None:
+        if self._model_fn is not None:
+            # The given weights play no part then, so they must not tell stored runs apart
+            self._code.copy.load_trained(self._draw_model(0))
+        with self._data.surveying(), self._probing():
+            inputs, trusted = self._inspect(), self._surveys.get("trusted")
+            identity, hashes = self._code.hashes(trusted[0] if trusted else None)
+        objective = self._objective
         with _exporting(self.exports):
             save(
                 self._model,
@@ -270,8 +302,6 @@ class SimulatedWorkers:
                 verify=self.exports,
                 include_base=self.include_base,
             )
-        trusted = self._surveys.get("trusted")
-        identity, hashes = self._code.hashes(trusted[0] if trusted else None)
         jvm.write(
             str(self._file),
             identity,
@@ -311,12 +341,14 @@ class SimulatedWorkers:
         )
         self._known = KnownModel(rows, tuple(weights[k] for k in last), self._examples.batch)
         self._code.warn_of_slips(rows)
+        self._lend_module()
+        has_choice = not (self._client or self.is_plain or self._data.changes_itself)
         self._gradients = StepGradients(
-            self._flat,
+            self._module,
             self._code.copy,
             self._batch_loss,
             self._loss.given,
-            None if self._client else self._trial_batches,
+            self._trial_batches if has_choice else None,
             self._lanes,
         )
         # Chosen once, since the last bits of each later request depend on it
@@ -325,6 +357,21 @@ class SimulatedWorkers:
         ):
             leave_core_to_jvm(self._threads)
         jvm.write(last)
+
+    def _lend_module(self) -> None:
+        """From now on, each call has the module and the data to itself."""
+        self._code.copy.set_mode(True)
+        self._flat.load_weights(self._flat.copy_of_weights())
+        module = self._module = WorkerModule(self._flat, self._loss.given, self._code.spares)
+        memories = Memories(self._folder, module.has_memory_of, self.resumes_with_changes)
+        self._memories, data, attacked = memories, self._data, self._attacked
+        fitting = self._objective.eval_batch_size(int(self.batch_size or _DEFAULT_BATCH))
+        self._scores = ModelScores(
+            *(module, data, memories, self._task, self._examples, attacked, self._objective),
+            *(self.personal, self._on_device, int(self.eval_batch_size or fitting)),
+        )
+        parts = self._functions, module, data, attacked, self.personal, memories, self._is_ruined
+        self._rounds = self._client and ClientRounds(self._client, *parts)
 
     def _partition(self, name: str, n: int, seed: int) -> list[list[int]]:
         """Drawn once, so that all runs of a seed have the same shards."""
@@ -361,21 +408,27 @@ class SimulatedWorkers:
         outputs = self._objective.shifted(forward(model, batch.inputs), batch.offsets)
         return self._objective.loss(outputs, batch.targets)
 
-    def _batches(self, asked: Sequence[Asked], seeds: Sequence[int], offsets: Any) -> Batches:
+    def _batches(
+        self,
+        memories: list[ClientMemory],
+        asked: Sequence[Asked],
+        seeds: Sequence[int],
+        offsets: Any,
+    ) -> Batches:
         """The workers' batches as the attacks want them. `offsets` has a row for each."""
         made, offsets = self._known.made_batch, offsets.to(self._device)
 
         def draw(k: int) -> Batch:
-            self._interlude += 1
             self._seed(seeds[k])
-            inputs, targets = self._on_device(made or self._attacked.batch(asked[k]))
+            with self._data.read_by(memories[k]):
+                inputs, targets = self._on_device(made or self._attacked.batch(asked[k]))
             return Batch(inputs, targets, offsets[k])
 
         def stacked() -> Batch | None:
             found = None if made else self._attacked.stacked(asked)
             return found and Batch(found[0].to(self._device), found[1].to(self._device), offsets)
 
-        return Batches(len(asked), len(asked[0].indices), draw, stacked, self._interlude)
+        return Batches(memories, len(asked[0].indices), draw, stacked)
 
     def _trial_batches(self, size: int, has_offsets: bool) -> Batches:
         """Two batches that are spread evenly over the training examples."""
@@ -383,7 +436,8 @@ class SimulatedWorkers:
         indices = np.linspace(0, end - 1, 2 * size, dtype=np.int64).reshape(2, size)
         classes = has_offsets * self._objective.classes
         offsets = torch.linspace(-1, 0, 2 * classes, dtype=torch.float32).view(2, classes)
-        return self._batches(list(map(self._attacked.untouched, indices)), (0, 1), offsets)
+        asked = list(map(self._attacked.untouched, indices))
+        return self._batches([ClientMemory(), ClientMemory()], asked, (0, 1), offsets)
 
     def _send_gradients(self, request: Request, jvm: Connection) -> None:
         """Each worker's state and loss travel. So does its row, unless it has another place."""
@@ -413,59 +467,41 @@ class SimulatedWorkers:
         group = slice(start, start + len(rows))
         weights = None if request.weights is None or start > 0 else request.weights.to(self._device)
         state, offsets = request.state.to(self._device), request.offsets[group]
-        batches = self._batches(request.asked[group], request.seeds[group], offsets)
+        assert self._gradients is not None
+        memories = list(map(self._memories.open, request.owners[group]))
+        batches = self._batches(memories, request.asked[group], request.seeds[group], offsets)
         states = state.new_empty(batches.count, len(state))
         losses = self._gradients.compute(
             weights, state, batches, rows, states, has_offsets=offsets.numel() > 0
         )
+        for memory in memories:
+            self._memories.keep(memory, None)
         return _array(torch.cat([states, losses[:, None]], 1))
 
     def _evaluate(self, jvm: Connection) -> None:
-        asked, made = self._load(self._read_request(jvm), training=False), self._known.made_batch
+        request, made = self._read_request(jvm), self._known.made_batch
+        asked = self._load(request)
         if made:
-            outputs, loss, correct = self._scores.of_batch(made, len(asked.indices))
+            scored = self._scores.of_batch(made, len(asked.indices), request.state)
         else:
-            outputs, loss, correct = self._scores.of_examples(asked)
-        jvm.write(rows=[_array(outputs), np.array([loss, correct], np.float32)])
+            scored = self._scores.of_examples(asked, request.state)
+        jvm.write(rows=[_array(scored.outputs), np.array(scored[1:], np.float32)])
 
-    def _train_client(self, client: OwnClient, jvm: Connection) -> None:
-        reloaded = self._reloaded_slot
+    def _train_client(self, rounds: ClientRounds, jvm: Connection) -> None:
         request, flat = self._read_request(jvm), self._flat
-        is_loaded = 0 < request.weights_slot == reloaded
-        asked = self._load(request._replace(weights=None) if is_loaded else request, training=None)
+        asked = self._load(request)
         step, steps, rate_bits, is_hostile = (jvm.read_int() for _ in range(4))
-        rate = float(str(np.int32(rate_bits).view(np.float32)))
-        memory = ClientMemory.read(jvm)
-        chosen = client.choose(bool(is_hostile))
-        if asked.poison and is_client((attack := [*self._functions.items()][asked.poison - 1])[1]):
-            chosen, asked = attack, asked._replace(poison=0)
-        data = self._attacked.data_set(asked)
+        work = step, steps, float(str(np.int32(rate_bits).view(np.float32)))
         if not request.slots and not len(self._rows):
             self._rows = request.state.new_empty(1, flat.dimension, device=self._device)
         slots = request.slots
         delta = self._memory.new(slots[0], flat.dimension) if slots else self._rows[0]
-        try:
-            with self.personal.using(memory):
-                try:
-                    loss = client.train(chosen, self._model, data, memory, (step, steps, rate))
-                finally:
-                    memory.local = self.personal.local_tensors()
-        except Exception:
-            # A loss may raise an error where an attack has merely ruined the model
-            with self.personal.using(memory):
-                if not self._is_ruined(asked):
-                    raise
-            loss = np.nan
-            delta.fill_(np.nan)
-        else:
-            assert request.weights is not None
-            flat.take_change(request.weights, delta)
-            self._reloaded_slot = request.weights_slot
+        memory = self._memories.open(request.owners[0]._replace(step=step))
+        loss, buffers = rounds.train(memory, asked, work, bool(is_hostile), request.state, delta)
         if not _has_nonzero(delta):
             self._code.refuse_client_of_given_model()
         reported = _WITHHELD if loss is None else np.array([loss], np.float32)
-        tail = [*map(_array, flat.state()), reported]
-        memory.write(jvm)
+        tail = [_array(buffers), reported]
         if slots:
             jvm.write(rows=tail)
         else:
@@ -479,16 +515,11 @@ class SimulatedWorkers:
 
     def _score(self, kind: str, jvm: Connection) -> None:
         request = self._read_request(jvm)
-
-        def reload() -> None:
-            self._load(request, training=None)
-
-        reload()
-        size = int(self.eval_batch_size or _DEFAULT_EVAL_BATCH)
+        asked = self._load(request)
         if kind == "success":
-            scores = {kind: self._scores.success(request.asked[0], size, reload)}
+            scores = {kind: self._scores.success(asked, request.state)}
         else:
-            scores = self._scores.own(request.asked[0], size, reload)
+            scores = self._scores.own(asked, request.state)
             self.score_names = [name for name in scores if not re.match("worker-[0-9]+-", name)]
         values: list[Value] = [len(scores)]
         for name, score in scores.items():
@@ -497,17 +528,14 @@ class SimulatedWorkers:
         jvm.write(*values)
 
     def _read_request(self, jvm: Connection) -> Request:
-        self._reloaded_slot = 0
         request = read_request(jvm, self._flat.dimension, self._flat.state_size, self._memory)
         self._loss.set_start(self._flat.weights, request.round_start)
         return request
 
-    def _load(self, request: Request, training: bool | None) -> Asked:
-        """Loads the model of a request with one batch, and seeds the generators."""
+    def _load(self, request: Request) -> Asked:
+        """Loads the weights of a request with one batch, and seeds the generators."""
         if request.weights is not None:
             self._flat.load_weights(request.weights)
-        self._flat.load_state(request.state)
-        self._flat.set_mode(training)
         self._seed(request.seeds[0])
         return request.asked[0]
 

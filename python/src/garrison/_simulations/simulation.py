@@ -6,6 +6,8 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import closing
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -70,6 +72,7 @@ def simulate(
         update_objects: Whether a rule or attack object ends with the attributes of the last step.
             None is like True, but a `Rule`, `PreAggregator` or `Attack` then warns of the object.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
+            `gradients="plain"` computes one worker's gradient after the other.
             With `f` and no `aggregator`, the run has the whole recommended defence.
             `aggregator` takes what `Rule` takes. `attack` may be a function that takes and returns
             a batch's inputs and targets, or an object whose `forge` takes an `AdversaryView`. By
@@ -106,20 +109,23 @@ def simulate(
     )
     functions = Functions()
     try:
-        _, text, workers, outcome = _train(task, options, functions)
+        _, text, trained, outcome = _train(task, options, functions)
     finally:
         if update_objects is not False:
             for name in functions:
                 functions.part(name).end_simulation(warns_of_reuse=update_objects is None)
+    if trained is None:
+        raise GarrisonError("the run ended without a model; its output says why")
     result, folder = reports.result_line(text)
-    if outcome and (own := [name for name in workers.score_names if name in outcome.scores]):
+    if outcome and (own := [name for name in trained.score_names if name in outcome.scores]):
         result |= {name: outcome.scores[name] for name in own if name not in ("accuracy", "loss")}
         print("own scores:", ", ".join(f"{name} {outcome.scores[name]:.4g}" for name in own))
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
     steps = reports.csv_rows(folder / "metrics.csv") if folder else []
-    trained = workers.trained()
-    return Simulation(trained, history, steps, result, folder, outcome, workers.personal.results())
+    return Simulation(
+        trained.model, history, steps, result, folder, outcome, trained.personal, trained.gradients
+    )
 
 
 def redteam(
@@ -267,13 +273,14 @@ def _run(
     variables: Mapping[str, str] | None = None,
     launch: Launch = Program,
 ) -> tuple[bool, str, Any, Outcome | None]:
-    """The program's verdict and output, the workers that it used, and a training's outcome."""
+    """The program's verdict and output, and a training's model and outcome."""
     with extra("torch"):
         from garrison._batches import leaves
         from garrison._client_state import check_parameters
         from garrison._simulations.client_loss import models_loss
         from garrison._simulations.data_sets import gather
         from garrison._simulations.generators import own_randomness
+        from garrison._simulations.isolation.spares import Spares
         from garrison._simulations.own_client import OwnClient, is_client
         from garrison._simulations.own_scores import check_metric
         from garrison._simulations.personal_models import PersonalModels
@@ -285,9 +292,11 @@ def _run(
     loss = models_loss if task.loss is None else task.loss
     task = task._replace(local=task.local or (), loss=loss)
     _check(task)
-    client = None if task.client is None else OwnClient(task, options)
+    client = None if task.client is None else OwnClient(task, options, resumes=verb == "train")
     examples = gather(verb, task, options)
     few_passes = has_few_passes(options)
+    if (gradients := options.pop("gradients", None)) not in (None, "plain"):
+        raise GarrisonError(f'gradients: expected "plain", got {gradients!r}; or leave it out')
     include_base = options.pop("include_base", None)
     if include_base is not None and not options.get("export_dir"):
         print("warn: include_base= is ignored without export_dir=", file=sys.stderr)
@@ -310,18 +319,21 @@ def _run(
         own_randomness(),
         own_threads(),
         as_given(functions.values()),
+        closing(Spares(Path(scratch))) as spares,
     ):
-        code = TaskCode(task, options, functions, resumes=verb == "train", client=client)
+        code = TaskCode(task, options, functions, spares, resumes=verb == "train", client=client)
         personal = PersonalModels(code.copy.model, task, examples, options)
         if metric := options.get("metric"):
-            model, test = code.copy.model, examples.test()
-            check_metric(str(metric), task.evaluate, model, test, personal.are_scored)
+            trial = partial(code.trial, examples.test())
+            check_metric(str(metric), task.evaluate, trial, personal.are_scored)
         workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client, personal)
         workers.exports = bool(options.get("export_dir"))
         workers.include_base = include_base if workers.exports else False
         workers.has_few_passes = verb == "train" and few_passes
         workers.eval_batch_size = options.get("eval_batch_size")
         workers.batch_size = options.get("batch_size")
+        workers.is_plain = gradients is not None
+        workers.resumes_with_changes = bool(options.get("resume_with_changes"))
         if verb != "train":
             words += ["--processes", "1"]
         elif not workers.exports:
@@ -336,10 +348,11 @@ def _run(
         program.variables.update(variables or {})
         try:
             passed = program.run(workers.answer)
+            trained = workers.trained()
         finally:
             workers.close()
             code.accept_own_changes()
-        return passed, program.text, workers, read_outcome(file) if file.exists() else None
+        return passed, program.text, trained, read_outcome(file) if file.exists() else None
 
 
 def _check(task: Task) -> None:

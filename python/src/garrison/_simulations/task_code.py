@@ -1,7 +1,8 @@
 """Hashes the user's code for stored results, and warns of slips that its text shows."""
 
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any
 
 from garrison._batches import leaves
@@ -11,9 +12,11 @@ from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
 from garrison._simulations.code_hash import code_hash
 from garrison._simulations.examples import are_data_sets
+from garrison._simulations.isolation.spares import Spares
 from garrison._simulations.model_copy import LOSS_REMEDY, ModelCopy
 from garrison._simulations.options import ATTACKS
 from garrison._simulations.own_client import OwnClient
+from garrison._simulations.purity import probing
 from garrison._simulations.reach import Reach
 from garrison._simulations.task import Task
 
@@ -43,16 +46,24 @@ class TaskCode:
         task: Task,
         options: Mapping[str, Any],
         functions: Functions,
+        spares: Spares,
         resumes: bool,
         client: OwnClient | None = None,
     ) -> None:
         """`resumes` says whether the command is one run, which may go on from a checkpoint."""
-        self._client = client
-        self.copy = ModelCopy(task.model)
+        self._client, self.spares = client, spares
+        self.copy = ModelCopy(task.model, spares)
         self._task, self._options, self._functions = task, options, functions
         self._resumes = resumes
         self._reaches = self._follow()
         self._hashes = {name: stored_hash(reach) for name, reach in self._reaches.items()}
+
+    @contextmanager
+    def trial(self, data: Any) -> Iterator[tuple[Any, Any]]:
+        """Lends another copy of the model, and these data, for a call that leaves no trace."""
+        model = ModelCopy(self._task.model, self.spares).model
+        with probing(model, {"test": data}, self.spares):
+            yield model, data
 
     def _follow(self) -> dict[str, Reach]:
         """The examples' hash covers `collate_fn`, and that of `hashes` the model's weights."""

@@ -2,7 +2,6 @@ package dev.garrison.attacks;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.Maps;
 import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.space.OwnRows;
 import dev.garrison.aggregators.space.Row;
@@ -12,16 +11,20 @@ import dev.garrison.core.Stateful;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The mean update of the colluders' own client, as the goal of a search. One call at a time. */
 final class ClientGoal implements Stateful {
   /** The keyword under which a Python program gives that client. */
   static final String KEYWORD = "attack_client";
 
+  private static final Pattern OWNER = Pattern.compile("(worker(\\d+))/");
+
   private final KnownModel model;
-  private final Map<String, ClientMemory> memories = new HashMap<>();
+  private final long run = ClientMemory.newRun();
+  private final Map<Integer, ClientMemory> memories = new HashMap<>();
   private final OwnRows own = new OwnRows();
-  private Map<String, float[]> restored = Map.of();
 
   ClientGoal(KnownModel model) {
     this.model = model;
@@ -46,28 +49,27 @@ final class ClientGoal implements Stateful {
   }
 
   private ClientMemory memoryOf(int worker) {
-    return memories.computeIfAbsent(
-        "worker" + worker,
-        name -> {
-          ClientMemory memory = new ClientMemory(worker);
-          memory.restore(StateNames.unprefix(name, restored));
-          return memory;
-        });
+    return memories.computeIfAbsent(worker, _ -> new ClientMemory(run, worker));
   }
 
   @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> state = new HashMap<>(restored);
-    memories.forEach((name, memory) -> {
-      state.keySet().removeIf(key -> key.startsWith(name + "/"));
-      state.putAll(StateNames.prefix(name, memory.state()));
-    });
+    Map<String, float[]> state = new HashMap<>();
+    memories.forEach(
+        (worker, memory) -> state.putAll(StateNames.prefix("worker" + worker, memory.state())));
     return state;
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
+    memories.values().forEach(ClientMemory::close);
     memories.clear();
-    restored = Map.copyOf(Maps.filterKeys(state, key -> key.startsWith("worker")));
+    for (String name : state.keySet()) {
+      Matcher owner = OWNER.matcher(name);
+      if (owner.lookingAt()) {
+        memoryOf(Integer.parseInt(owner.group(2)))
+            .restore(StateNames.unprefix(owner.group(1), state));
+      }
+    }
   }
 }

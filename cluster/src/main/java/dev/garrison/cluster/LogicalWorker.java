@@ -76,6 +76,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   LogicalWorker(
       int id,
       int workers,
+      ClientMemory memory,
       IntFunction<ImmutableList<Part>> sources,
       Transforms transforms,
       List<TimedAttack> attacks,
@@ -84,7 +85,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     this.stateDecay = stateDecay;
     this.sparse = new SparseSender(run);
     this.id = id;
-    this.memory = new ClientMemory(id);
+    this.memory = memory;
     this.workers = workers;
     this.sources = sources;
     this.own = sources.apply(id);
@@ -95,6 +96,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   /** Selects the attacks of a step. */
   private void enter(long step) {
+    memory.enter(step);
     if (timedAttacks.isEmpty()) {
       return;
     }
@@ -158,7 +160,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   private BatchGradient read(
       long number, Parameters parameters, ComputeSlot bench, Row row, float[] averages) {
     GradientRequest request = bench.request(number, parameters, attacks, new float[0], averages);
-    return own.getFirst().gradients().prepare(request, row);
+    return memory.computing(() -> own.getFirst().gradients().prepare(request, row));
   }
 
   synchronized void accept(float loss, float[] averages) {
@@ -362,8 +364,8 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       ComputeSlot bench,
       float[] row,
       float[] averages) {
-    float loss =
-        source.gradients().compute(bench.request(number, parameters, attacks, row, averages));
+    GradientRequest request = bench.request(number, parameters, attacks, row, averages);
+    float loss = memory.computing(() -> source.gradients().compute(request));
     for (LocalAttack attack : attacks) {
       attack.steer(row);
     }
@@ -383,20 +385,20 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     int steps = Math.max(1, work.steps());
     float[] row = new float[parameters.dimension()];
     float[] averages = new float[bench.lane().stateSize()];
+    ClientMemory trial = memory.forTrial();
     WeightedRow mean = new WeightedRow();
     mean.clear(row.length);
     for (Part source : sources) {
       Optional<ClientRounds> client = source.gradients().client();
       if (client.isPresent()) {
         GradientRequest request = bench.request(step, parameters, List.of(), row, averages);
-        client
-            .get()
-            .train(request, new ClientRound(step, work.steps(), work.rate(), memory.copy(), false));
+        client.get().train(request, new ClientRound(step, work.steps(), work.rate(), trial, false));
         mean.add(1.0 / sources.size(), row);
         continue;
       }
       for (long number = step * steps; number < (step + 1) * steps; number++) {
-        source.gradients().compute(bench.request(number, parameters, List.of(), row, averages));
+        GradientRequest request = bench.request(number, parameters, List.of(), row, averages);
+        var _ = trial.computing(() -> source.gradients().compute(request));
         mean.add(1.0 / steps / sources.size(), row);
       }
     }
@@ -424,6 +426,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    memory.close();
     own.forEach(Part::close);
   }
 

@@ -1,6 +1,7 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.attacks.AttackWindow;
 import dev.garrison.attacks.Attacker;
@@ -89,12 +90,14 @@ public final class LogicalWorkers {
             assignments.parts(worker).stream()
                 .map(part -> open(updates.apply(worker), custody, experiment, part))
                 .collect(ImmutableList.toImmutableList());
+    long run = ClientMemory.newRun();
     for (int id = 0; id < settings.count(); id++) {
       if (here.test(id) && !settings.silent().contains(id)) {
         workers.add(
             new LogicalWorker(
                 id,
                 settings.count(),
+                new ClientMemory(run, id),
                 sources,
                 new Transforms(update, custody, id, dimension, settings.seed(), space),
                 attacks(registry, experiment, settings, id),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.update.Custody;
 import dev.garrison.cluster.update.GradientSource;
@@ -68,6 +69,7 @@ class LogicalWorkerTest {
     return new LogicalWorker(
         0,
         1,
+        ClientMemory.empty(0),
         id -> ImmutableList.of(new LogicalWorker.Part(source, 1)),
         new Transforms(update, Custody.SIMULATED, 0, 1, SEED),
         List.of(),

@@ -11,7 +11,7 @@ import java.util.List;
 /** Shows {@code personal_models.py} the honest workers, whose own models it scores. Thread-safe. */
 final class PersonalScoring {
   private final boolean isWanted;
-  private volatile List<ClientMemory> honest = List.of(new ClientMemory(0));
+  private volatile List<ClientMemory> honest = List.of(ClientMemory.empty(0));
 
   PersonalScoring(boolean isWanted) {
     this.isWanted = isWanted;
@@ -28,7 +28,7 @@ final class PersonalScoring {
       python.writeText("honest-workers");
       python.writeInts(now.size());
       for (ClientMemory memory : now) {
-        memory.send(python);
+        memory.write(python);
       }
       python.flush();
       python.readInt();

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.Longs;
+import dev.garrison.aggregators.python.ClientMemory;
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
@@ -138,23 +139,20 @@ final class PythonReplica {
   float clientDelta(
       Parameters start, Batch examples, ClientRound round, Seed seed, Row out, float[] statistics) {
     float[] state = stateOf(start);
-    List<BatchGradient> wanted = List.of(new BatchGradient(examples, NONE, seed, NONE, NONE));
+    List<BatchGradient> wanted =
+        List.of(new BatchGradient(examples, NONE, seed, Row.of(NONE), NONE, round.memory()));
     float[] tail =
         askRows(
             new Row[] {out},
             state.length,
             (python, slots) -> {
-              // Python needs the weights beside the model, whose own the client changes
-              caller.switchTo(round);
               ask(python, "client", start, state, wanted, slots);
               python.writeLong(round.step());
               python.writeInts(
                   round.localSteps(),
                   Float.floatToIntBits(round.rate()),
                   round.isHostile() ? 1 : 0);
-              round.memory().send(python);
-              round.memory().receive(python);
-              caller.switchTo(round);
+              python.flush();
             })[0];
     System.arraycopy(tail, 0, statistics, 0, statistics.length);
     return tail[state.length];
@@ -181,11 +179,7 @@ final class PythonReplica {
     }
     return caller.call(python -> {
       personal.send(python);
-      // Python loads the weights anew for each worker, so they must come with the request
-      caller.switchTo(all);
       ask(python, request, parameters, state, all, new Seed(0));
-      // The user's function may change the weights that Python has loaded
-      caller.switchTo(all);
       Map<String, Double> scores = new LinkedHashMap<>();
       for (int left = python.readInt(); left > 0; left--) {
         scores.put(python.readText(), Double.longBitsToDouble(python.readLong()));
@@ -241,6 +235,7 @@ final class PythonReplica {
     return caller.call(python -> {
       personal.send(python);
       double losses = 0;
+      double terms = 0;
       double correct = 0;
       for (int from = 0; from < examples.size(); from += batchSize) {
         Batch batch = new Batch(data, Math.min(batchSize, examples.size() - from));
@@ -248,15 +243,17 @@ final class PythonReplica {
           examples.read(from + slot, batch, slot);
         }
         float[] outputs = new float[batch.size() * width];
-        float[] scores = new float[2];
+        float[] scores = new float[3];
         ask(python, "evaluate", parameters, state, batch, new Seed(from));
         python.readRows(outputs, scores);
-        losses += (double) scores[0] * batch.size();
+        // A language model's loss is a mean over tokens
+        losses += (double) scores[0] * scores[2];
+        terms += scores[2];
         correct += scores[1];
         listener.ifPresent(wanting -> wanting.accept(batch, outputs));
       }
       return new Evaluation(
-          losses / examples.size(),
+          losses / terms,
           data.isClassification()
               ? OptionalDouble.of(correct / examples.size())
               : OptionalDouble.empty());
@@ -326,11 +323,15 @@ final class PythonReplica {
     if (device.isPresent()) {
       device.get().writeOrders(python);
     }
+    ClientMemory.writeReleased(python);
     python.writeText(request);
     python.writeLongs(loaded.slot(), start.slot(), wanted.getFirst().offsets().length);
     python.writeLongs(Longs.toArray(slots));
     python.writeList(seeds);
     python.writeList(poisons);
+    for (BatchGradient gradient : wanted) {
+      gradient.owner().write(python);
+    }
     python.writeList(indices);
     python.writeList(triggered);
     python.writeRows(rows.toArray(float[][]::new));

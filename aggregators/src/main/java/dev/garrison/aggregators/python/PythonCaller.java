@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.python;
 
 import com.google.common.base.Suppliers;
+import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,14 +35,21 @@ public final class PythonCaller {
   /** What Python has said of its current task, by its type. */
   private final Map<Class<?>, Object> ofTask = new ConcurrentHashMap<>();
 
-  /** Held while a message is under way. It guards the next two fields. */
+  /** Held while a message is under way. It guards the next three fields. */
   private final ReentrantLock wire = new ReentrantLock();
 
   private Optional<PythonConnection> spare = Optional.empty();
   private boolean hasFailed;
 
-  private PythonCaller(PythonConnection connection) {
+  /** What made this side break off a call; null if nothing has. */
+  private Throwable brokenBy;
+
+  /** Whether Python waits for this side's calls, and not for its answers. */
+  private final boolean leads;
+
+  private PythonCaller(PythonConnection connection, boolean leads) {
     this.connection = connection;
+    this.leads = leads;
   }
 
   /**
@@ -60,7 +68,7 @@ public final class PythonCaller {
 
   /** Sends this thread's calls to the connection whose requests it answers. */
   public static void serve(PythonConnection connection) {
-    OF_THREAD.set(new PythonCaller(connection));
+    OF_THREAD.set(new PythonCaller(connection, false));
   }
 
   private static PythonCaller connect() {
@@ -70,24 +78,25 @@ public final class PythonCaller {
           "python: only a Python program has this code; call garrison.simulate, garrison.redteam or garrison.advise there");
     }
     try {
-      return new PythonCaller(new PythonConnection(Path.of(folder)));
+      return new PythonCaller(new PythonConnection(Path.of(folder)), true);
     } catch (IOException e) {
       throw gone(e);
     }
   }
 
   /**
-   * Makes a call. Python answers an exception of its own by closing the connection.
+   * Makes a call. Either side answers a failure of its own by closing the connection, since the
+   * other would wait for the rest of a message. A call that has written nothing may fail freely.
    *
-   * @throws UserException if it has done so, or has ended
+   * @throws UserException if the connection is closed, with the cause if it lies on this side
    */
   public synchronized <T> T call(Call<T> call) {
     return through(() -> connection, call);
   }
 
   /**
-   * Makes a call that concerns only a {@link PythonDevice}. It needs no turn, and after a failure
-   * it takes the spare connection.
+   * Makes a call that concerns only what Python stores. It needs no turn, and after a failure it
+   * takes the spare connection.
    */
   <T> T callMemory(Call<T> call) {
     return through(() -> hasFailed ? spare.orElse(connection) : connection, call);
@@ -95,11 +104,38 @@ public final class PythonCaller {
 
   private <T> T through(Supplier<PythonConnection> chosen, Call<T> call) {
     wire.lock();
+    PythonConnection python = chosen.get();
+    long written = python.written();
     try {
-      return call.through(chosen.get());
+      return call.through(python);
     } catch (IOException e) {
       hasFailed = true;
-      throw gone(e);
+      throw brokenBy == null ? gone(e) : new UserException(Reason.of(brokenBy), brokenBy);
+    } catch (RuntimeException | Error e) {
+      if (leads && !hasFailed && python.written() != written) {
+        breakOff(e);
+      }
+      throw e;
+    } finally {
+      wire.unlock();
+    }
+  }
+
+  private void breakOff(Throwable cause) {
+    hasFailed = true;
+    brokenBy = cause;
+    try {
+      connection.close();
+    } catch (IOException e) {
+      cause.addSuppressed(e);
+    }
+  }
+
+  /** Whether a call has failed halfway, so that no further one can be made. */
+  public boolean hasFailed() {
+    wire.lock();
+    try {
+      return hasFailed;
     } finally {
       wire.unlock();
     }
@@ -150,7 +186,7 @@ public final class PythonCaller {
     });
   }
 
-  /** Opens a second connection, through which a run can save its rows after Python has failed. */
+  /** Opens a second connection, through which a run can save its state after a call has failed. */
   public void openSpare() {
     call(python -> {
       python.writeText("spare");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.common.io.CountingOutputStream;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -34,6 +35,7 @@ public final class PythonConnection implements Closeable {
   private final SharedRows shared = new SharedRows();
   private final SocketChannel socket;
   private final DataInputStream in;
+  private final CountingOutputStream counted;
   private final DataOutputStream out;
 
   /** Maps the ring first, since Python deletes the folder as soon as the socket is connected. */
@@ -47,7 +49,13 @@ public final class PythonConnection implements Closeable {
     slotLength = ring.capacity() / SLOTS;
     socket = SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve("socket")));
     in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(socket)));
-    out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(socket)));
+    counted = new CountingOutputStream(new BufferedOutputStream(Channels.newOutputStream(socket)));
+    out = new DataOutputStream(counted);
+  }
+
+  /** Returns the number of bytes that were written to the socket or its buffer. */
+  long written() {
+    return counted.getCount();
   }
 
   public long readLong() throws IOException {

@@ -12,6 +12,7 @@ import dev.garrison.core.checks.PluginGuard;
 import dev.garrison.core.state.ForwardingStateful;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A function or object of a defence, which {@code callbacks.py} calls. One call at a time. */
@@ -91,37 +92,46 @@ final class PythonPart {
     }
     Row[] rows = IntStream.of(finite).mapToObj(proposals::handle).toArray(Row[]::new);
     CarriedRows carried = new CarriedRows(rows, rows.length);
-    return PythonCaller.current()
-        .call(python -> {
-          carried.begin(python, PluginGuard.isInTrial() ? "trial-" + request : request);
-          python.writeText(name);
-          python.writeLong(proposals.step());
-          python.writeLong(seed.derive("python", proposals.step()).value());
-          python.writeInts(
-              proposals.dimension(), Math.max(0, f - (proposals.count() - finite.length)));
-          python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
-          carried.send(python, memory);
-          String status = python.readText();
-          while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
-            if (status.equals(FAILED)) {
-              throw new UserException(python.readText());
-            } else if (status.equals(PythonNotes.REQUEST)) {
-              PythonNotes.receive(python, proposals);
-            } else if (status.equals(EXCLUDED)) {
-              IntStream.of(python.readInts()).forEach(row -> proposals.exclude(finite[row]));
-            } else {
-              server.orElseThrow().answer(status, python, proposals);
-            }
-            status = python.readText();
-          }
-          if (status.equals(SKIPPED)) {
-            String reason = python.readText();
-            carried.receive(python, memory);
-            throw new NotEnoughProposalsException(reason);
-          }
-          Row[] out = targets.read(python);
-          carried.receive(python, memory, out);
-          return out;
-        });
+    // An exception within the call would close the connection
+    Supplier<Row[]> answer =
+        PythonCaller.current()
+            .call(python -> {
+              carried.begin(python, PluginGuard.isInTrial() ? "trial-" + request : request);
+              python.writeText(name);
+              python.writeLong(proposals.step());
+              python.writeLong(seed.derive("python", proposals.step()).value());
+              python.writeInts(
+                  proposals.dimension(), Math.max(0, f - (proposals.count() - finite.length)));
+              python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
+              carried.send(python, memory);
+              String status = python.readText();
+              while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
+                if (status.equals(FAILED)) {
+                  return throwing(new UserException(python.readText()));
+                } else if (status.equals(PythonNotes.REQUEST)) {
+                  PythonNotes.receive(python, proposals);
+                } else if (status.equals(EXCLUDED)) {
+                  IntStream.of(python.readInts()).forEach(row -> proposals.exclude(finite[row]));
+                } else {
+                  server.orElseThrow().answer(status, python, proposals);
+                }
+                status = python.readText();
+              }
+              if (status.equals(SKIPPED)) {
+                String reason = python.readText();
+                carried.receive(python, memory);
+                return throwing(new NotEnoughProposalsException(reason));
+              }
+              Row[] out = targets.read(python);
+              carried.receive(python, memory, out);
+              return () -> out;
+            });
+    return answer.get();
+  }
+
+  private static Supplier<Row[]> throwing(RuntimeException refusal) {
+    return () -> {
+      throw refusal;
+    };
   }
 }

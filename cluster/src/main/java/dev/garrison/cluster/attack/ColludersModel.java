@@ -244,7 +244,7 @@ public final class ColludersModel implements KnownModel, AttackersClient, AutoCl
   public void update(int worker, long number, float[] out) {
     int steps = moment().localSteps;
     if (ComputedInPython.hasClient(experiment.model())) {
-      runClient(worker, number, _ -> {}, new ClientMemory(worker), false, Row.of(out));
+      runClient(worker, number, _ -> {}, ClientMemory.empty(worker), false, Row.of(out));
       return;
     }
     if (steps == 0) {

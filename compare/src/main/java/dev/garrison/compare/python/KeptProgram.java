@@ -42,6 +42,9 @@ public final class KeptProgram extends ConsoleProgram {
         current.get().ask();
       }
       int status = run(command[0], current.get(), Arrays.copyOfRange(command, 1, command.length));
+      if (python.hasFailed()) {
+        return status;
+      }
       python.forgetTask();
       System.out.println(END_OF_OUTPUT);
       System.err.println(END_OF_OUTPUT);

@@ -109,11 +109,11 @@ record PythonTask(
   private static Optional<PythonDevice> readDevice(PythonConnection python) throws IOException {
     boolean keepsRows = python.readInt() != 0;
     long bytes = python.readLong();
+    PythonCaller caller = PythonCaller.current();
+    caller.openSpare();
     if (!keepsRows) {
       return Optional.empty();
     }
-    PythonCaller caller = PythonCaller.current();
-    caller.openSpare();
     OptionalLong memory = bytes > 0 ? OptionalLong.of(bytes) : OptionalLong.empty();
     return Optional.of(new PythonDevice(() -> caller, memory));
   }

@@ -41,6 +41,11 @@ record CheckpointName(long step, long again) implements Comparable<CheckpointNam
     return folder.resolve(this + ".data-00000-of-00001");
   }
 
+  /** See {@link MemoryArchive}. */
+  Path memories(Path folder) {
+    return folder.resolve(this + ".clients.zip");
+  }
+
   Path prefix(Path folder) {
     return folder.resolve(toString());
   }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -93,6 +94,7 @@ public final class CheckpointStore {
         // Delete the index first: without it, the data do not count as a checkpoint.
         Files.deleteIfExists(other.index(folder));
         Files.deleteIfExists(other.data(folder));
+        Files.deleteIfExists(other.memories(folder));
       }
     }
   }
@@ -108,7 +110,7 @@ public final class CheckpointStore {
   public synchronized Optional<Checkpoint> latest() throws IOException {
     List<CheckpointName> names = list();
     for (CheckpointName name : Lists.reverse(names)) {
-      Optional<Checkpoint> checkpoint = read(name);
+      Optional<Checkpoint> checkpoint = read(name).flatMap(read -> withMemories(name, read));
       if (checkpoint.isPresent()) {
         return checkpoint;
       }
@@ -188,14 +190,25 @@ public final class CheckpointStore {
       return Optional.of(tensors.read(name.prefix(folder)));
     } catch (RuntimeException e) {
       // TensorFlow reports damage by several types of exceptions, some of them its own.
-      if (Files.exists(name.index(folder))) {
-        damaged.add(name);
-        LOG.warn(
-            "checkpoint {} cannot be read and is passed over: {}",
-            name.index(folder),
-            String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
-      }
+      passOver(name, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
       return Optional.empty();
+    }
+  }
+
+  private Optional<Checkpoint> withMemories(CheckpointName name, Checkpoint stored) {
+    try {
+      return Optional.of(MemoryArchive.attach(stored, name.memories(folder)));
+    } catch (IOException e) {
+      stored.close();
+      passOver(name, Reason.withFile(e));
+      return Optional.empty();
+    }
+  }
+
+  private void passOver(CheckpointName name, String reason) {
+    if (Files.exists(name.index(folder))) {
+      damaged.add(name);
+      LOG.warn("checkpoint {} cannot be read and is passed over: {}", name.index(folder), reason);
     }
   }
 
@@ -241,11 +254,16 @@ public final class CheckpointStore {
   }
 
   private void write(Path aside, CheckpointName name, Checkpoint checkpoint) throws IOException {
+    Checkpoint stored = MemoryArchive.write(checkpoint, name.memories(aside));
     try {
-      tensors.write(name.prefix(aside), checkpoint);
+      tensors.write(name.prefix(aside), stored);
     } catch (RuntimeException e) {
       throw new IOException(
           "checkpoint " + name.prefix(folder) + " cannot be written: " + reason(e), e);
+    }
+    if (Files.exists(name.memories(aside))) {
+      Durable.sync(name.memories(aside));
+      Durable.move(name.memories(aside), name.memories(folder));
     }
     Durable.sync(name.data(aside));
     Durable.sync(name.index(aside));
@@ -264,9 +282,12 @@ public final class CheckpointStore {
 
   private void removeLeftovers(List<CheckpointName> whole) throws IOException {
     Durable.discard(folder.resolve(ASIDE));
-    List<Path> data = whole.stream().map(name -> name.data(folder)).toList();
+    List<Path> data =
+        whole.stream()
+            .flatMap(name -> Stream.of(name.data(folder), name.memories(folder)))
+            .toList();
     for (Path file : MoreFiles.listFiles(folder)) {
-      if (file.getFileName().toString().matches("model\\.ckpt-[0-9-]+\\.data-.*")
+      if (file.getFileName().toString().matches("model\\.ckpt-[0-9-]+\\.(data-.*|clients\\.zip)")
           && Files.isRegularFile(file)
           && !data.contains(file)) {
         Files.delete(file);

@@ -4,6 +4,7 @@ import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.MemoryFiles;
 
 /**
  * A trainer's state between two steps, taken without copying. Every owner closes it.
@@ -12,8 +13,14 @@ import dev.garrison.runner.state.Checkpoint;
  * @param vectors the model and the vectors beside it
  * @param beside all other state; it never changes. If it is left out, the model can be evaluated
  *     but the run not resumed
+ * @param files those that {@code beside} names
  */
-record Moment(long step, Snapshot vectors, State beside) implements AutoCloseable {
+record Moment(long step, Snapshot vectors, State beside, MemoryFiles files)
+    implements AutoCloseable {
+  Moment(long step, Snapshot vectors, State beside) {
+    this(step, vectors, beside, new MemoryFiles(beside.json()));
+  }
+
   /** The model. */
   Parameters model() {
     return vectors.parameters();
@@ -30,11 +37,13 @@ record Moment(long step, Snapshot vectors, State beside) implements AutoCloseabl
   Moment retain() {
     vectors.parameters().retain();
     vectors.slots().values().forEach(Parameters::retain);
+    files.retain();
     return this;
   }
 
   @Override
   public void close() {
     vectors.close();
+    files.close();
   }
 }
