@@ -2,6 +2,7 @@ import csv
 import json
 import runpy
 import struct
+import shutil
 import subprocess
 
 import keras
@@ -291,6 +292,17 @@ def test_a_damaged_run_gives_no_other_weights(train, tmp_path):
     with pytest.raises(GarrisonError, match=r"schema\.json: is damaged"):
         load_weights(model, run)
     (run / "schema.json").write_text(schema)
+    for folder, prefix, cause in [
+        ("run", "model.ckpt-1", "is damaged or was edited"),
+        ("run", "model.ckpt-2", "is no checkpoint of this run"),
+        ("out", "variables/variables", "is damaged or was edited"),
+    ]:
+        mixed = shutil.copytree(tmp_path / folder, tmp_path / "mixed")
+        for ending in ".index", ".data-00000-of-00001":
+            shutil.copy(run / f"model.ckpt-0{ending}", mixed / (prefix + ending))
+        with pytest.raises(GarrisonError, match=f"{prefix}.index: {cause}"):
+            load_weights(model, mixed)
+        shutil.rmtree(mixed)
     for name in "model.ckpt-1.index", "checkpoint":
         (run / name).unlink()
         with pytest.raises(GarrisonError, match="model.ckpt-1, is missing"):

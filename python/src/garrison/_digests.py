@@ -8,6 +8,7 @@ from garrison import _formats
 from garrison._errors import GarrisonError
 
 _FILE = "digests.json"
+_CHECKPOINT = "model.ckpt-"
 
 
 def check_digests(folder: Path, *names: str) -> None:
@@ -26,6 +27,19 @@ def check_digests(folder: Path, *names: str) -> None:
                 f"{folder / name}: is damaged or was edited; restore it, or delete"
                 f" {folder / _FILE} to accept your own change"
             )
+
+
+def check_weights(folder: Path, index: Path) -> None:
+    """Refuses weights that were saved elsewhere. TensorFlow checks them against their index."""
+    name = index.relative_to(folder).as_posix()
+    checkpoints = [file for file in _read(folder / _FILE) if file.startswith(_CHECKPOINT)]
+    # Either all of a run's checkpoints have a digest, or none has
+    if name.startswith(_CHECKPOINT) and checkpoints and name not in checkpoints:
+        raise GarrisonError(
+            f"{index}: is no checkpoint of this run; move its files away, or delete"
+            f" {folder / _FILE} to accept your own change"
+        )
+    check_digests(folder, name)
 
 
 def _read(file: Path) -> dict[str, str]:

@@ -8,7 +8,7 @@ from garrison._errors import GarrisonError
 RUN = 10
 SCHEMA = 7
 OUTCOME = 5
-DIGESTS = 1
+DIGESTS = 2
 COMPARISON = 1
 HOME = 4
 HOME_RECORDS = 1

@@ -11,7 +11,7 @@ import tensorflow as tf
 from numpy.typing import NDArray
 
 from garrison import _formats
-from garrison._digests import check_digests
+from garrison._digests import check_digests, check_weights
 from garrison._errors import GarrisonError
 
 _INDEX = re.compile(r"model\.ckpt-(\d+)(?:-(\d+))?\.index")
@@ -41,6 +41,7 @@ def read_model(folder: Path) -> StoredModel:
         graph, statistics = "model.pb", "model-state/averages"
     schema = _read_json(folder / "schema.json", _formats.SCHEMA)
     check_digests(folder, graph, "schema.json", "ensemble-models.json")
+    check_weights(folder, Path(f"{prefix}.index"))
     try:
         file = tf.train.load_checkpoint(str(prefix))
         parameters = "parameters"

@@ -35,7 +35,7 @@ record FittedRun(
 
   private static final String NAME = "\\w[\\w.-]*";
   private static final String NEEDED =
-      "run\\.json|schema\\.json|model\\.pb|checkpoint|model\\.ckpt-.*";
+      "run\\.json|digests\\.json|schema\\.json|model\\.pb|checkpoint|model\\.ckpt-.*";
 
   static FittedRun of(Path folder, List<Feature> features, boolean numeric, List<String> warnings)
       throws IOException {

@@ -10,6 +10,7 @@ enum KnownFormat {
   INDEX("spark.json", 1),
   RUN("run.json", 10),
   SCHEMA("schema.json", 7),
+  DIGESTS("digests.json", 2),
   OUTCOME("outcome.json", 5);
 
   final String file;

@@ -2,24 +2,33 @@ package dev.garrison.core.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * The SHA-256 digests of the files in a run's folder or an export, by which readers notice damage
  * that leaves a file valid. They do not stop a forger. A file without a digest passes, as in the
  * folders of earlier releases. Python's {@code _digests.py} reads them too.
+ *
+ * <p>Weights are covered through their index file, whose checksums TensorFlow verifies as it reads.
+ * Thread-safe.
  */
 public final class FileDigests {
   /** The file that holds them. */
   public static final String FILE = "digests.json";
+
+  /** The index file of an export's weights. */
+  public static final String EXPORTED_WEIGHTS = "variables/variables.index";
 
   private record Stored(Map<String, String> sha256) {}
 
@@ -31,27 +40,33 @@ public final class FileDigests {
 
   /** Records the digests of those of the named files that exist, and keeps all others. */
   public static void record(Path dir, List<String> names) throws IOException {
+    record(dir, Maps.toMap(names, dir::resolve));
+  }
+
+  /** The same for files that may lie elsewhere until they are moved to these names. */
+  public static synchronized void record(Path dir, Map<String, Path> files) throws IOException {
     Map<String, String> digests = intact(dir);
-    for (String name : names) {
-      if (Files.isRegularFile(dir.resolve(name))) {
-        digests.put(name, digest(dir.resolve(name)));
+    for (Map.Entry<String, Path> file : files.entrySet()) {
+      if (Files.isRegularFile(file.getValue())) {
+        digests.put(file.getKey(), digest(file.getValue()));
       }
     }
     JSON.write(dir.resolve(FILE), new Stored(digests));
   }
 
-  /** Records the digests of all files that lie directly in a new export. */
+  /** Records a new export's files and weights, and the weights of the exports within it. */
   public static void recordAll(Path dir) throws IOException {
-    record(
-        dir,
-        MoreFiles.listFiles(dir).stream()
-            .map(file -> file.getFileName().toString())
-            .filter(name -> !name.equals(FILE))
-            .toList());
+    List<String> names = new ArrayList<>(List.of(EXPORTED_WEIGHTS));
+    for (Path file : MoreFiles.listFiles(dir)) {
+      String name = file.getFileName().toString();
+      names.add(Files.isDirectory(file) ? name + "/" + EXPORTED_WEIGHTS : name);
+    }
+    names.remove(FILE);
+    record(dir, names);
   }
 
   /** Removes the digests of files that are about to change. */
-  public static void forget(Path dir, List<String> names) throws IOException {
+  public static synchronized void forget(Path dir, List<String> names) throws IOException {
     Map<String, String> digests = intact(dir);
     if (digests.keySet().removeAll(names)) {
       JSON.write(dir.resolve(FILE), new Stored(digests));
@@ -64,7 +79,7 @@ public final class FileDigests {
    * @throws UserException if one has changed or is missing
    */
   public static void check(Path dir, List<String> names) {
-    Map<String, String> digests = JSON.find(dir.resolve(FILE)).map(Stored::sha256).orElse(Map.of());
+    Map<String, String> digests = read(dir);
     for (String name : names) {
       Path file = dir.resolve(name);
       if (!digests.containsKey(name)) {
@@ -77,6 +92,19 @@ public final class FileDigests {
         throw refusal(file, "is damaged or was edited", dir);
       }
     }
+  }
+
+  /**
+   * Returns the names of the files that have a digest.
+   *
+   * @throws UserException if the file of digests is damaged
+   */
+  public static Set<String> names(Path dir) {
+    return read(dir).keySet();
+  }
+
+  private static Map<String, String> read(Path dir) {
+    return JSON.find(dir.resolve(FILE)).map(Stored::sha256).orElse(Map.of());
   }
 
   /** Returns whether a file that a reader can do without is as it was written. */

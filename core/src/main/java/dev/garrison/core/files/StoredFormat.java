@@ -50,7 +50,7 @@ public enum StoredFormat {
   /** A run's {@code scores.json}, {@code classes.json} and {@code attack.json}. */
   RUN_RECORDS(1),
   /** The digests of the files of a run or an export. */
-  DIGESTS(1),
+  DIGESTS(2),
   /** A manifest of shards. */
   MANIFEST(4),
   /** The list of models in the run or the export of an ensemble. */

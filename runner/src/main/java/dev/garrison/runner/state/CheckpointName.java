@@ -33,8 +33,12 @@ record CheckpointName(long step, long again) implements Comparable<CheckpointNam
     return new CheckpointName(step, again + 1);
   }
 
+  String indexName() {
+    return this + ".index";
+  }
+
   Path index(Path folder) {
-    return folder.resolve(this + ".index");
+    return folder.resolve(indexName());
   }
 
   Path data(Path folder) {

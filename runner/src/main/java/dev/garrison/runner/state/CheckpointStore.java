@@ -29,7 +29,8 @@ import org.apache.logging.log4j.Logger;
  * <p>A checkpoint exists once its index file does. A save writes the files to a temporary folder,
  * forces them to disk, and moves them into place, the data first and the index last. Files left by
  * an interrupted save are ignored, and the next save removes them. TensorFlow's tools find the
- * newest checkpoint through the text file {@code checkpoint}.
+ * newest checkpoint through the text file {@code checkpoint}. Each reading method refuses a
+ * checkpoint that is readable but was saved elsewhere; see {@link CheckpointDigests}.
  *
  * <p>Any thread; calls are serialized. One process per folder writes; others may read with {@link
  * #steps}, {@link #last} and {@link #read} at the same time.
@@ -43,6 +44,7 @@ public final class CheckpointStore {
   private final Path folder;
   private final int keep;
   private final CheckpointTensors tensors;
+  private final CheckpointDigests digests;
   private final Set<CheckpointName> damaged = new HashSet<>();
 
   /**
@@ -58,6 +60,7 @@ public final class CheckpointStore {
     this.folder = folder;
     this.keep = keep;
     this.tensors = new CheckpointTensors(threads);
+    this.digests = new CheckpointDigests(folder);
   }
 
   /**
@@ -97,6 +100,7 @@ public final class CheckpointStore {
         Files.deleteIfExists(other.memories(folder));
       }
     }
+    digests.retain(kept);
   }
 
   /**
@@ -136,13 +140,21 @@ public final class CheckpointStore {
   public synchronized Optional<Checkpoint> last(long reached) throws IOException {
     while (true) {
       Optional<CheckpointName> name = requireLast(reached);
+      if (name.isEmpty()) {
+        return Optional.empty();
+      }
+      Checkpoint checkpoint;
       try {
-        return name.map(last -> tensors.read(last.prefix(folder)));
+        checkpoint = tensors.read(name.get().prefix(folder));
       } catch (RuntimeException e) {
         // A run that goes on may have replaced it meanwhile
-        if (list().contains(name.orElseThrow())) {
+        if (list().contains(name.get())) {
           throw unreadable(name.get().toString(), "is damaged").because(e);
         }
+        continue;
+      }
+      if (verify(name.get(), checkpoint)) {
+        return Optional.of(checkpoint);
       }
     }
   }
@@ -186,12 +198,32 @@ public final class CheckpointStore {
   }
 
   private Optional<Checkpoint> read(CheckpointName name) {
+    Checkpoint checkpoint;
     try {
-      return Optional.of(tensors.read(name.prefix(folder)));
+      checkpoint = tensors.read(name.prefix(folder));
     } catch (RuntimeException e) {
       // TensorFlow reports damage by several types of exceptions, some of them its own.
       passOver(name, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
       return Optional.empty();
+    }
+    return verify(name, checkpoint) ? Optional.of(checkpoint) : Optional.empty();
+  }
+
+  /**
+   * Checks the digest of a checkpoint that has been read, and closes it unless it passes.
+   *
+   * @return false if a run that goes on has removed it meanwhile
+   */
+  private boolean verify(CheckpointName name, Checkpoint checkpoint) {
+    try {
+      digests.check(name);
+      return true;
+    } catch (UserException e) {
+      checkpoint.close();
+      if (Files.exists(name.index(folder))) {
+        throw e;
+      }
+      return false;
     }
   }
 
@@ -245,6 +277,7 @@ public final class CheckpointStore {
     }
     removeLeftovers(List.of());
     Files.deleteIfExists(folder.resolve("checkpoint"));
+    digests.retain(List.of());
   }
 
   private void write(CheckpointName name, Checkpoint checkpoint) throws IOException {
@@ -267,6 +300,7 @@ public final class CheckpointStore {
     }
     Durable.sync(name.data(aside));
     Durable.sync(name.index(aside));
+    digests.record(name, aside, list());
     Durable.move(name.data(aside), name.data(folder));
     Durable.move(name.index(aside), name.index(folder));
   }

@@ -31,6 +31,9 @@ public record FallbackFile(
   /** The file, relative to the folder of the model with text. */
   public static final String PATH = FOLDER + "/fallback.json";
 
+  /** The index file of its weights, relative to an export of the model with text. */
+  public static final String EXPORTED_WEIGHTS = FOLDER + "/" + FileDigests.EXPORTED_WEIGHTS;
+
   private static final StoredJson<FallbackFile> JSON =
       new StoredJson<>(
           FallbackFile.class,
@@ -56,6 +59,6 @@ public record FallbackFile(
   /** Writes the file of a run or an export. */
   public void write(Path dir) throws IOException {
     JSON.write(dir.resolve(PATH), this);
-    FileDigests.record(dir, List.of(PATH));
+    FileDigests.record(dir, List.of(PATH, EXPORTED_WEIGHTS));
   }
 }

@@ -30,7 +30,7 @@ final class UnpackedExport implements AutoCloseable {
                   Schema.FILE_NAME,
                   FileDigests.FILE,
                   SiteData.MAPPING,
-                  "variables/variables.index",
+                  FileDigests.EXPORTED_WEIGHTS,
                   "variables/variables.data-00000-of-00001"),
               Stream.of(ProbabilityNote.values()).map(ProbabilityNote::fileName))
           .collect(ImmutableList.toImmutableList());

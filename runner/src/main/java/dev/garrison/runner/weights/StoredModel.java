@@ -55,11 +55,12 @@ public record StoredModel(
   /** The file of an export with the model's graph. */
   public static final String EXPORTED_GRAPH = "saved_model.pb";
 
-  /** The files that decide a model's answers, apart from the weights, which TensorFlow checks. */
+  /** The files that decide a model's answers, apart from a run's checkpoints. */
   private static final ImmutableList<String> DESCRIBING_FILES =
       ImmutableList.<String>builder()
           .add(GRAPH, EXPORTED_GRAPH, Schema.FILE_NAME)
           .add(EnsembleFile.NAME, FallbackFile.PATH, SiteData.MAPPING)
+          .add(FileDigests.EXPORTED_WEIGHTS, FallbackFile.EXPORTED_WEIGHTS)
           .addAll(Stream.of(ProbabilityNote.values()).map(ProbabilityNote::fileName).toList())
           .build();
 

@@ -44,6 +44,8 @@ class CheckpointDamageTest {
   @Tag("gate")
   void noticesFlippedBytesOfTheIndexThatMatter() throws IOException {
     byte[] good = Files.readAllBytes(NEW.index(folder));
+    // Earlier releases' checkpoints have only TensorFlow's own checks
+    Files.delete(folder.resolve("digests.json"));
     int unhurt = 0;
     int tried = 0;
     // Every third byte: enough to fall into every part.

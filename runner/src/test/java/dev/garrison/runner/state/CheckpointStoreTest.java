@@ -55,6 +55,7 @@ class CheckpointStoreTest {
     assertEquals(
         List.of(
             "checkpoint",
+            "digests.json",
             "model.ckpt-10.data-00000-of-00001",
             "model.ckpt-10.index",
             "model.ckpt-100.data-00000-of-00001",

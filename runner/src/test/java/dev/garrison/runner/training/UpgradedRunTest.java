@@ -46,6 +46,7 @@ class UpgradedRunTest {
       JsonObject rule = run.getAsJsonObject("identity").getAsJsonObject("aggregator");
       rule.getAsJsonObject("args").addProperty("solver", "full");
       Files.writeString(dir.resolve(SavedRun.FILE), run.toString());
+      Files.delete(dir.resolve("digests.json"));
       fit("dev.garrison.elsewhere.Caf,solver:full", own);
       assertEquals(1, SavedRun.read(dir).json().get("first-step").getAsInt());
       assertEquals(

@@ -143,7 +143,8 @@ public final class HomeModels {
   }
 
   static ModelValues values(Path export, StoredTask stored) throws IOException {
-    FileDigests.check(export, List.of("saved_model.pb", Schema.FILE_NAME));
+    FileDigests.check(
+        export, List.of("saved_model.pb", Schema.FILE_NAME, FileDigests.EXPORTED_WEIGHTS));
     float[] all =
         InferenceGraph.parse(ModelFile.HERE.read(export.resolve("saved_model.pb")).read())
             .readValues(export, new ReplicaOptions(stored.task().getWorkerThreads(), false, 0, 0));

@@ -2,6 +2,7 @@ package dev.garrison.tools.predict;
 
 import com.google.common.collect.Multimaps;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.inference.InferenceGraph;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -55,11 +56,21 @@ final class BallotCollector {
     VoterProcess process = new VoterProcess(request, input);
     for (Path folder : folders) {
       try {
+        if (request.ensemble().isPresent()) {
+          checkMember(folder);
+        }
         ballots.add(process.run(folder, Files.createTempDirectory(scratch, "model")));
       } catch (UserException e) {
         missing.put(folder.toString(), e.getMessage());
       }
     }
+  }
+
+  /** A worker's folder from another ensemble would agree with its own digests. */
+  private void checkMember(Path folder) {
+    FileDigests.check(
+        request.folders().getFirst(),
+        List.of(folder.getFileName() + "/" + FileDigests.EXPORTED_WEIGHTS));
   }
 
   /** The run wrote the one graph of all its models, and a liar chose only weights. */

@@ -164,6 +164,7 @@ class AddedArgumentTest {
     run(0, Main.class, Splitter.on(' ').splitToList(command + ",isolated:true").toArray());
     Path stored = folder.resolve("run/run.json");
     Files.writeString(stored, Files.readString(stored).replace(",isolated:true", ""));
+    Files.delete(folder.resolve("run/digests.json"));
 
     run(0, Main.class, Splitter.on(' ').splitToList(command).toArray());
     assertEquals(2, checksums("run").size());
