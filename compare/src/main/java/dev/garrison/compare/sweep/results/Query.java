@@ -304,10 +304,14 @@ public final class Query {
   }
 
   static String usualColumns(Answer answer) {
+    return usualAxis(answer.axes(), "aggregator");
+  }
+
+  private static String usualAxis(List<String> axes, String otherwise) {
     return Stream.of("attack", "nb-decl-byz-workers", "nb-real-byz-workers")
-        .filter(answer.axes()::contains)
+        .filter(axes::contains)
         .findFirst()
-        .orElse(Iterables.getLast(answer.axes(), "aggregator"));
+        .orElse(Iterables.getLast(axes, otherwise));
   }
 
   private Chart curves() {
@@ -327,14 +331,21 @@ public final class Query {
   public Chart curvesAgainst(List<String> names) {
     List<String> axes =
         names.stream().map(name -> Where.key("against", name, answer.axes())).distinct().toList();
-    if (axes.contains(columns())) {
-      throw COLUMNS.refusal(columns(), "is among --against; name the axis of the lines");
+    String lines = COLUMNS.isGiven(options) ? columns() : usualLines(axes);
+    if (COLUMNS.isGiven(options) && axes.contains(lines)) {
+      throw COLUMNS.refusal(lines, "is among --against; name the axis of the lines");
     }
     if (answer.lines().stream().noneMatch(line -> Double.isFinite(line.mean()))) {
       throw METRIC.refusal(
           "none of these runs has a finite value; take other runs, or another score");
     }
-    return AxisCurves.of(answer.titled(title()), columns(), axes);
+    return AxisCurves.of(answer.titled(title()), lines, axes);
+  }
+
+  /** Without a further axis, a key that has one value gives a single line. */
+  private String usualLines(List<String> against) {
+    List<String> others = answer.axes().stream().filter(axis -> !against.contains(axis)).toList();
+    return usualAxis(others, against.contains("aggregator") ? "" : "aggregator");
   }
 
   /** A figure: map, curves or breakdown. */

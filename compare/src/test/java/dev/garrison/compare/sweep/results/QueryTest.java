@@ -242,4 +242,11 @@ class QueryTest {
             "no"));
     assertEquals("a,y,0,,,,cannot be", String.join(",", table("--worst attack").rows().get(0)));
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--metric last", "--where aggregator=a"})
+  void curvesAlongTheUsualColumnsTakeTheirLinesFromAnotherAxis(String line) {
+    Chart chart = query(line).curvesAgainst(List.of("attack"));
+    assertEquals(table(line).rows(), chart.numbers().rows());
+  }
 }
