@@ -73,7 +73,8 @@ class TablePropertiesTest {
         .collect(Collectors.joining("\n", "amount,day,word,label\n", "\n"));
   }
 
-  private String saved(List<Example> examples) {
+  /** A row of empty cells is no example in training, but gets a prediction. */
+  private String saved(List<Example> examples, boolean mayHaveEmptyCells) {
     CSVFormat format = CSVFormat.DEFAULT.builder().setDelimiter(any(",", ";", "\t", "|")).get();
     NumberFormat amounts =
         new DecimalFormat(
@@ -104,8 +105,8 @@ class TablePropertiesTest {
                   one.label(),
                   "")));
     }
-    lines.add(
-        random.nextInt(2, lines.size()), any("", "  ", line.apply(Collections.nCopies(6, ""))));
+    String emptyRow = mayHaveEmptyCells ? line.apply(Collections.nCopies(6, "")) : "";
+    lines.add(random.nextInt(2, lines.size()), any("", "  ", emptyRow));
     return String.join(any("\n", "\r\n", "\r"), lines);
   }
 
@@ -127,13 +128,13 @@ class TablePropertiesTest {
       Path twin = Tables.write(folder, clean(examples));
       String arguments = "missing:mean,test-file:%s,label:%s".formatted(twin, any("label", "last"));
       CsvTable expected = Tables.read(twin, arguments);
-      String text = saved(examples);
+      String text = saved(examples, true);
       Path file = encoded(text);
       CsvTable table = assertDoesNotThrow(() -> Tables.read(file, arguments), text);
       assertEquals(Tables.fingerprint(expected), Tables.fingerprint(table), text);
       assertEquals(expected.schema().digest(), table.schema().digest(), text);
 
-      String other = saved(examples);
+      String other = saved(examples, false);
       try (TableReader reader =
           TableReader.open(
               encoded(other),
@@ -154,7 +155,7 @@ class TablePropertiesTest {
     int refused = 0;
     int trials = Tier.choose(100, 300);
     for (int trial = 0; trial < trials; trial++) {
-      StringBuilder text = new StringBuilder(saved(examples()));
+      StringBuilder text = new StringBuilder(saved(examples(), true));
       for (int k = random.nextInt(3); k >= 0; k--) {
         int at = random.nextInt(text.length() + 1);
         text.replace(

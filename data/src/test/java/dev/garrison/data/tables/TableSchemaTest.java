@@ -175,7 +175,6 @@ class TableSchemaTest {
       delimiter = '|',
       textBlock =
           """
-          colour,net_pay~red,9~,~red,8               | line 3 holds no example
           colour,net_pay~~red,8                      | line 2 holds no example
           colour,net_pay~red,9~red,900               | line 3: column net_pay: "900" is more than 20 deviations
           colour,net_pay,who~red,9,"a~b"~red,50,c~~~ |
@@ -205,5 +204,21 @@ class TableSchemaTest {
     assertArrayEquals(new float[] {5, 2, 1500}, streamed("net pay~5~\"\"~1 500", schema, ""));
     assertArrayEquals(new float[] {1500}, streamed("net pay~1 500", schema, ""));
     assertArrayEquals(new float[0], streamed("net pay~", schema, ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 1500})
+  void aRowOfEmptyCellsIsAnExampleWhereverItStands(int before) {
+    String rows = "~red,9".repeat(before) + "~,~,~red,8~,";
+    Path file = Tables.write(folder, "Payroll,~,~colour,net_pay" + rows);
+    int width = SCHEMA.shape().features();
+    float[] inputs = new float[(before + 5) * width];
+    try (TableReader reader =
+        TableReader.open(file, SCHEMA, SchemaAnnotations.NONE, "", Optional.empty())) {
+      assertEquals(before + 4, reader.read(inputs, before + 5));
+    }
+    assertArrayEquals(
+        streamed("colour,net_pay~NA,NA~NA,NA~red,8~NA,NA", SCHEMA, ""),
+        Arrays.copyOfRange(inputs, before * width, (before + 4) * width));
   }
 }

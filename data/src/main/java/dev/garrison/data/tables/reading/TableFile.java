@@ -2,6 +2,9 @@ package dev.garrison.data.tables.reading;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.cells.RowNames;
@@ -10,6 +13,7 @@ import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.parquet.ParquetTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -54,6 +58,12 @@ public final class TableFile implements AutoCloseable {
   private boolean reordered;
   private long skipped;
   private long firstSkipped = Long.MAX_VALUE;
+
+  /** The lines with several empty cells that have been read, and not given as examples. */
+  private final RangeSet<Long> emptyRows = TreeRangeSet.create();
+
+  private boolean keepsEmptyRows;
+  private Row afterEmptyRows;
 
   private TableFile(
       RowSource records,
@@ -324,19 +334,46 @@ public final class TableFile implements AutoCloseable {
     return this;
   }
 
+  /**
+   * Makes an example of each row of empty cells below the header, as pandas does. A blank line is
+   * still skipped. To be called before {@link #next}.
+   */
+  public TableFile keepingEmptyRows() {
+    keepsEmptyRows = true;
+    emptyRows.remove(Range.lessThan(headerLine() + 1));
+    return this;
+  }
+
   /** The next example, or null at the end. Its width is not checked. */
   public Row next() {
+    Row row = afterEmptyRows == null ? nextExample() : afterEmptyRows;
+    afterEmptyRows = null;
+    if (keepsEmptyRows && !emptyRows.isEmpty()) {
+      long line = emptyRows.span().lowerEndpoint();
+      if (row == null || line < row.line()) {
+        emptyRows.remove(Range.lessThan(line + 1));
+        afterEmptyRows = row;
+        return sources.attach(new Row(line, Collections.nCopies(names.size(), "")), names.size());
+      }
+    }
+    if (row == null) {
+      tellAtEnd();
+      return null;
+    }
+    return sources.attach(row, names.size());
+  }
+
+  private Row nextExample() {
     while (true) {
       Row row = ahead.hasNext() ? ahead.next() : map(nextFilled());
       if (row == null) {
-        tellAtEnd();
         return null;
       } else if (leftOut.contains(row.line())) {
         continue;
       } else if (!repeatsHeader(row)) {
         checkOrder(row);
         last = row;
-        return sources.attach(row, names.size());
+        return row;
       }
       skip(row);
     }
@@ -381,8 +418,11 @@ public final class TableFile implements AutoCloseable {
           row.filled() == 0 ? !narrow : row.width() == 1 && FENCE.matcher(row.cell(0)).matches();
       if (format.literal() || !empty) {
         return row;
+      } else if (row.width() > 1) {
+        emptyRows.add(Range.closedOpen(row.line(), row.line() + 1));
+      } else {
+        skip(row);
       }
-      skip(row);
     }
     return null;
   }
@@ -403,6 +443,11 @@ public final class TableFile implements AutoCloseable {
 
   private void tellAtEnd() {
     warnOfJoinedRows();
+    for (Range<Long> lines : emptyRows.asRanges()) {
+      skipped += lines.upperEndpoint() - lines.lowerEndpoint();
+      firstSkipped = Math.min(firstSkipped, lines.lowerEndpoint());
+    }
+    emptyRows.clear();
     if (skipped > 0) {
       notes.info(
           "skipped %s without data (the first in line %d)",
