@@ -11,6 +11,7 @@ import dev.garrison.experiments.RowSources;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
@@ -41,19 +42,31 @@ public final class HeldOut {
     } else if (data.splitKey(0).isPresent()) {
       return byKey(data.size(), index -> data.splitKey(index).orElseThrow(), share, seed);
     }
-    return data.shape().isClassification() && data.shape().targets() == 1
+    return hasClasses(data)
         ? perClass(
-            IntStream.range(0, data.size()).map(index -> (int) data.target(index)).toArray(),
+            classes(data),
             LongStream.generate(seed.random()::nextLong).limit(data.size()).toArray(),
             share)
         : atRandom(data.size(), share, seed);
   }
 
   /**
-   * Like {@link #of}, but draws again while a part is empty, as it may be among few groups. Empty
-   * if no draw succeeds.
+   * Like {@link #of}, but can draw groups within each class, and draws again while a part is empty,
+   * as it may be among few groups. Empty if no draw succeeds.
    */
-  public static Optional<HeldOut> forValidation(Dataset data, double share, Seed seed) {
+  public static Optional<HeldOut> forValidation(
+      Dataset data, double share, ValidationDraw method, Seed seed) {
+    if (method == ValidationDraw.BY_CLASS
+        && data.size() > 1
+        && hasClasses(data)
+        && data.time(0).isEmpty()
+        && data.splitKey(0).isPresent()) {
+      BitSet held = groupsPerClass(data, share, seed.derive("validation", 0));
+      // If each group has a class of its own, validation costs training a class
+      if (!held.isEmpty()) {
+        return Optional.of(exactly(data.size(), held));
+      }
+    }
     for (int draw = 0; draw < DRAWS && data.size() > 1; draw++) {
       HeldOut division = of(data, share, seed.derive("validation", draw));
       if (!division.held.isEmpty() && division.held.cardinality() < data.size()) {
@@ -61,6 +74,56 @@ public final class HeldOut {
       }
     }
     return Optional.empty();
+  }
+
+  private static BitSet groupsPerClass(Dataset data, double share, Seed seed) {
+    IntToLongFunction keys = index -> data.splitKey(index).orElseThrow();
+    List<int[]> groups = Indices.grouped(data.size(), keys);
+    double[] draws =
+        groups.stream().mapToDouble(group -> draw(keys.applyAsLong(group[0]), seed)).toArray();
+    List<int[]> shuffled =
+        IntStream.range(0, draws.length)
+            .boxed()
+            .sorted(Comparator.comparingDouble(group -> draws[group]))
+            .map(groups::get)
+            .toList();
+    return StratifiedGroups.draw(shuffled, classes(data), share);
+  }
+
+  /**
+   * Holds out so many examples: the first of each class that has several, and then the first of the
+   * others. A class's last example is taken only if no other is left.
+   *
+   * @param order the indices of all examples, shuffled
+   */
+  public static HeldOut firstWithEachClass(Dataset data, int[] order, int count) {
+    int[] priorities = new int[order.length];
+    if (hasClasses(data)) {
+      for (int[] places : Indices.grouped(order.length, k -> (long) data.target(order[k]))) {
+        priorities[places[0]] = 1;
+        priorities[places[places.length - 1]] = -1;
+      }
+    }
+    return new HeldOut(
+        order.length,
+        IntStream.range(0, order.length)
+            .boxed()
+            .sorted(Comparator.comparingInt(place -> -priorities[place]))
+            .limit(count)
+            .mapToInt(place -> order[place]));
+  }
+
+  private static boolean hasClasses(Dataset data) {
+    return data.shape().isClassification() && data.shape().targets() == 1;
+  }
+
+  private static int[] classes(Dataset data) {
+    return IntStream.range(0, data.size()).map(index -> (int) data.target(index)).toArray();
+  }
+
+  /** Returns whether an example is held out. */
+  public boolean holds(int index) {
+    return held.get(index);
   }
 
   /** Holds out the examples whose bits are set. */

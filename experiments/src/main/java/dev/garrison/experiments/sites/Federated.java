@@ -1,6 +1,7 @@
 package dev.garrison.experiments.sites;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.Split;
@@ -36,5 +37,10 @@ public interface Federated extends Experiment {
   /** The share of its training examples that each site holds out for validation. */
   default double validationShare() {
     return 0;
+  }
+
+  /** How each site draws that share. */
+  default ValidationDraw validationDraw() {
+    return ValidationDraw.BY_CLASS;
   }
 }

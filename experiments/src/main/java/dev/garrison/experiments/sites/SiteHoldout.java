@@ -5,6 +5,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
@@ -20,14 +21,14 @@ import java.util.stream.IntStream;
  * @param heldOut each site's share, at least one example; no sets for a share of 0
  */
 public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> heldOut) {
-  static SiteHoldout of(ImmutableList<Split> sites, double share, Seed seed) {
+  static SiteHoldout of(ImmutableList<Split> sites, double share, ValidationDraw draw, Seed seed) {
     if (share == 0) {
       return new SiteHoldout(sites, ImmutableList.of());
     }
     ImmutableList.Builder<Split> kept = ImmutableList.builder();
     ImmutableList.Builder<Dataset> heldOut = ImmutableList.builder();
     for (int seat = 0; seat < sites.size(); seat++) {
-      SiteHoldout one = ofSeat(sites.get(seat), seat, share, seed);
+      SiteHoldout one = ofSeat(sites.get(seat), seat, share, draw, seed);
       kept.addAll(one.kept);
       heldOut.addAll(one.heldOut);
     }
@@ -39,7 +40,8 @@ public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> held
    *
    * @throws UserException if it can spare no example
    */
-  public static SiteHoldout ofSeat(Split site, int seat, double share, Seed seed) {
+  public static SiteHoldout ofSeat(
+      Split site, int seat, double share, ValidationDraw draw, Seed seed) {
     int[] order = IntStream.range(0, site.train().size()).toArray();
     int count = Math.max(1, (int) (share * order.length));
     if (count == order.length) {
@@ -48,11 +50,18 @@ public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> held
               .formatted(seat, count));
     }
     if (site.train().splitKey(0).isPresent() || site.train().time(0).isPresent()) {
-      HeldOut division = byGroup(site.train(), seat, share, seed);
+      HeldOut division = byGroup(site.train(), seat, share, draw, seed);
       order = Ints.concat(division.held(), division.kept());
       count = division.held().length;
     } else {
       Draws.shuffle(order, seed.derive("holdout", seat).random());
+      if (draw == ValidationDraw.BY_CLASS) {
+        HeldOut division = HeldOut.firstWithEachClass(site.train(), order, count);
+        order =
+            Ints.concat(
+                Arrays.stream(order).filter(division::holds).toArray(),
+                Arrays.stream(order).filter(index -> !division.holds(index)).toArray());
+      }
     }
     Dataset rest = site.train().subset(Arrays.copyOfRange(order, count, order.length));
     return new SiteHoldout(
@@ -60,8 +69,9 @@ public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> held
         ImmutableList.of(site.train().subset(Arrays.copyOf(order, count))));
   }
 
-  private static HeldOut byGroup(Dataset train, int seat, double share, Seed seed) {
-    return HeldOut.forValidation(train, share, seed)
+  private static HeldOut byGroup(
+      Dataset train, int seat, double share, ValidationDraw draw, Seed seed) {
+    return HeldOut.forValidation(train, share, draw, seed)
         .orElseThrow(() ->
             new UserException(
                 "sites: site %s has too few groups to hold one out for validation; add groups, or split by another column"

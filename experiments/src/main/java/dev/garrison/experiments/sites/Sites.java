@@ -11,6 +11,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Model;
@@ -41,6 +42,7 @@ public final class Sites implements Federated, ServerValidation {
   private final ImmutableList<Split> rehearsed;
   private final Dataset train;
   private final double validationShare;
+  private final ValidationDraw validationDraw;
   private final Optional<Dataset> serverValidation;
   private final ImmutableList<Dataset> heldOut;
 
@@ -84,9 +86,16 @@ public final class Sites implements Federated, ServerValidation {
           OptionalDouble validation,
       @Arg(name = "validation-data", help = "the server's own validation examples; unset: none")
           Optional<PluginSpec> validationData,
+      @Arg(
+              name = "validation-draw",
+              value = "by-class",
+              earlier = "at-random",
+              help = "how a site draws its validation examples; at-random may miss a class")
+          ValidationDraw validationDraw,
       Seed seed,
       PluginRegistry registry) {
     validationShare = validation.orElse(0);
+    this.validationDraw = validationDraw;
     if (validationShare > 0 && validationData.isPresent()) {
       throw new UserException(
           "sites: either the server or the sites validate; leave out --validation-data or the validation share");
@@ -133,7 +142,7 @@ public final class Sites implements Federated, ServerValidation {
         Stream.concat(serverData.stream(), whole.stream())
             .forEach(
                 other -> TestOverlap.refuse("--validation-data", read, examples, other.test())));
-    SiteHoldout divided = SiteHoldout.of(whole, validationShare, seed);
+    SiteHoldout divided = SiteHoldout.of(whole, validationShare, validationDraw, seed);
     rehearsed = divided.kept();
     heldOut = divided.heldOut();
     train =
@@ -165,6 +174,11 @@ public final class Sites implements Federated, ServerValidation {
   @Override
   public double validationShare() {
     return validationShare;
+  }
+
+  @Override
+  public ValidationDraw validationDraw() {
+    return validationDraw;
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
@@ -180,7 +181,8 @@ class ImageFoldersTest {
 
     Split split = load(true);
     Dataset train = split.train();
-    HeldOut validation = HeldOut.forValidation(train, 0.3, new Seed(1)).orElseThrow();
+    HeldOut validation =
+        HeldOut.forValidation(train, 0.3, ValidationDraw.BY_CLASS, new Seed(1)).orElseThrow();
     assertEquals(61, train.size() + split.test().size());
     // A group counts for its first image's class: a fifth of 23, and a fifth of 8
     assertEquals(5 + 2, originals(split.test()).size());

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -40,6 +41,7 @@ class SiteHoldoutTest {
           SiteHoldout.of(
               ImmutableList.of(new Split(table.train(), table.test(), Optional.empty())),
               0.2,
+              ValidationDraw.BY_CLASS,
               new Seed(1));
       List<Long> kept = keys(divided.kept().get(0).train());
       List<Long> held = keys(divided.heldOut().get(0));
@@ -60,10 +62,25 @@ class SiteHoldoutTest {
           Experiment.create(
               registry, PluginSpec.parse("csv,label:y,split:latest,file:" + file), new Seed(1));
       Split site = new Split(table.train(), table.test(), Optional.empty());
-      Dataset held = SiteHoldout.ofSeat(site, 0, 0.1, new Seed(1)).heldOut().get(0);
+      Dataset held =
+          SiteHoldout.ofSeat(site, 0, 0.1, ValidationDraw.BY_CLASS, new Seed(1)).heldOut().get(0);
       assertEquals(
           List.of("20", "21"),
           IntStream.range(0, held.size()).mapToObj(k -> held.source(k).orElseThrow()).toList());
+    }
+  }
+
+  @Test
+  void aRareClassIsInBothPartsOfASite() {
+    int[] classes = IntStream.range(0, 100).map(k -> k < 2 ? 1 : 0).toArray();
+    Dataset rows = Dataset.of(new float[100][1], classes);
+    for (int seed = 0; seed < 20; seed++) {
+      SiteHoldout divided =
+          SiteHoldout.ofSeat(
+              new Split(rows, rows), 0, 0.1, ValidationDraw.BY_CLASS, new Seed(seed));
+      Dataset held = divided.heldOut().getFirst();
+      assertEquals(10, held.size());
+      assertEquals(1, IntStream.range(0, 10).filter(k -> held.target(k) == 1).count());
     }
   }
 

@@ -70,7 +70,7 @@ final class PartitionOptions {
       PluginSpec partition, Class<?> type, PluginSpec layer) {
     Optional<String> inner = Optional.ofNullable(partition.args().get(INNER));
     if (partition.isOneOf(type)) {
-      return Optional.of(layer.set(INNER, inner.orElse("iid")));
+      return Optional.of(layer.set(INNER, inner.orElse("iid")).withDefaults(partition.args()));
     }
     return inner
         .flatMap(text -> replace(PluginSpec.parse(text), type, layer))

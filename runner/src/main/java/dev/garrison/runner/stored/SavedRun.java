@@ -197,7 +197,8 @@ public final class SavedRun {
     return beganUpTo(LAST_WITHOUT_COLLUDERS_EXAMPLES);
   }
 
-  private boolean beganUpTo(int lastFormat) {
+  /** Returns whether the run began under a release with at most this format. */
+  public boolean beganUpTo(int lastFormat) {
     return format <= lastFormat
         || (stored.get("history") instanceof JsonArray parts
             && !parts.isEmpty()
@@ -247,6 +248,12 @@ public final class SavedRun {
   public boolean guessesLossily() {
     PluginSpec data = experiment();
     return data.name().equals("csv") && !"lossless".equals(data.args().get("guesses"));
+  }
+
+  /** Returns whether the run read a table by the guesses about numbers that 0.10.0 made. */
+  public boolean guessesCodes() {
+    PluginSpec data = experiment();
+    return data.name().equals("csv") && !"strict".equals(data.args().get("codes"));
   }
 
   /** Returns the experiment of its identity, with all arguments. */

@@ -5,6 +5,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -23,6 +24,9 @@ import dev.garrison.runner.options.Flags;
  */
 @Plugin(name = "java-object", summary = "an experiment that a Java program passed as an object")
 public final class ExperimentObject implements Experiment {
+  /** An object's validation split has no arguments in which a run could record its draw. */
+  private static final int LAST_FORMAT_OF_RANDOM_DRAWS = 9;
+
   /** Always throws. The arguments are what a resumed run is compared by, beside its data. */
   public ExperimentObject(
       @Arg(name = "model", help = "class of the model") String model,
@@ -59,12 +63,17 @@ public final class ExperimentObject implements Experiment {
   /**
    * Returns the object with the validation split and the class weights that the options ask for.
    */
-  public static Experiment withOptions(Experiment experiment, OptionValues options) {
+  public static Experiment withOptions(Experiment experiment, RunConfig config) {
+    OptionValues options = config.options();
+    ValidationDraw draw =
+        config.resumed().filter(run -> run.beganUpTo(LAST_FORMAT_OF_RANDOM_DRAWS)).isPresent()
+            ? ValidationDraw.AT_RANDOM
+            : ValidationDraw.BY_CLASS;
     Partition own = experiment.partition();
     Partition split =
         Flags.VALIDATION_SHARE
             .unusual(options)
-            .map(share -> ValidationSplit.around(own, share))
+            .map(share -> ValidationSplit.around(own, share, draw))
             .orElse(own);
     Partition partition = Balancing.read(options).isFull() ? ClassBalanced.around(split) : split;
     return partition.equals(own)

@@ -37,7 +37,7 @@ final class PartsFactory {
     RunConfig current = UpgradedRun.withoutRetired(registry, asked);
     this.asked = current.withOptions(PeerDefaults.complete(registry, current, current.resumed()));
     object = own;
-    experiment = own.map(given -> ExperimentObject.withOptions(given, asked.options()));
+    experiment = own.map(given -> ExperimentObject.withOptions(given, asked));
   }
 
   /** Lets the end of standard input stop the run, if its options ask for that. */
@@ -71,7 +71,7 @@ final class PartsFactory {
     TrainerParts parts;
     if (object.isPresent()) {
       // A resumed run may have inherited its class weights
-      Experiment own = ExperimentObject.withOptions(object.get(), config.options());
+      Experiment own = ExperimentObject.withOptions(object.get(), config);
       parts = new TrainerParts(registry, config, transport, stop, own);
     } else {
       parts =

@@ -26,6 +26,9 @@ public final class SiteFeatures {
   /** The site reports its loss on validation examples when it is asked to. */
   public static final String VALIDATION = "validation";
 
+  /** The site gives its validation examples each class that it can spare. */
+  public static final String VALIDATION_BY_CLASS = "validation-by-class";
+
   /** The site adds the AUC and the balanced accuracy to its test scores. */
   public static final String METRICS = "metrics";
 

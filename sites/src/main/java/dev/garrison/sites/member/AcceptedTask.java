@@ -221,6 +221,7 @@ final class AcceptedTask implements AutoCloseable {
                   new Split(all.train(), all.test()),
                   task.getSeat(),
                   task.getValidationShare(),
+                  offer.validationDraw(),
                   seed);
           Split kept = divided.kept().get(0);
           Dataset heldOut = divided.heldOut().get(0);

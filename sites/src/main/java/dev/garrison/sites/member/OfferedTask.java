@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import dev.garrison.cluster.sites.proto.Task;
 import dev.garrison.cluster.update.UpdateSpec;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.Treatment;
 import dev.garrison.experiments.sites.SiteRecipe;
@@ -45,6 +46,12 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
 
   boolean validates() {
     return task.getFeaturesList().contains(SiteFeatures.VALIDATION);
+  }
+
+  ValidationDraw validationDraw() {
+    return task.getFeaturesList().contains(SiteFeatures.VALIDATION_BY_CLASS)
+        ? ValidationDraw.BY_CLASS
+        : ValidationDraw.AT_RANDOM;
   }
 
   boolean asksForMetrics() {

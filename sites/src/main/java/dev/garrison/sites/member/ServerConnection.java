@@ -40,6 +40,7 @@ final class ServerConnection implements AutoCloseable {
             .addAllStages(UpdateSpec.known())
             .addFeatures(SiteFeatures.EVALUATE_ONLY)
             .addFeatures(SiteFeatures.VALIDATION)
+            .addFeatures(SiteFeatures.VALIDATION_BY_CLASS)
             .addFeatures(SiteFeatures.OWN_BIAS)
             .addFeatures(SiteFeatures.CLASS_COUNTS)
             .addFeatures(SiteFeatures.LOOK_AHEAD)

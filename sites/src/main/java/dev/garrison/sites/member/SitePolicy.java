@@ -109,6 +109,7 @@ public record SitePolicy(
           feature.equals(SiteFeatures.EVALUATE_ONLY)
               || feature.equals(SiteFeatures.AWAIT_RESULT)
               || feature.equals(SiteFeatures.VALIDATION)
+              || feature.equals(SiteFeatures.VALIDATION_BY_CLASS)
               || feature.equals(SiteFeatures.OWN_BIAS)
               || feature.equals(SiteFeatures.CLASS_COUNTS)
               || feature.equals(SiteFeatures.METRICS),

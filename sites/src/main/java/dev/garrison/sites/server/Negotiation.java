@@ -20,6 +20,7 @@ record Negotiation(Hello hello, Task task) {
           SiteFeatures.ORDER,
           SiteFeatures.SAME_MODEL,
           SiteFeatures.VALIDATION,
+          SiteFeatures.VALIDATION_BY_CLASS,
           SiteFeatures.METRICS,
           SiteFeatures.OWN_BIAS,
           SiteFeatures.CLASS_COUNTS,
@@ -163,6 +164,8 @@ record Negotiation(Hello hello, Task task) {
     Task.Builder agreed = task.toBuilder().clearFeatures();
     task.getFeaturesList().stream()
         .filter(name -> !name.equals(SiteFeatures.VALIDATION) || validates())
+        .filter(
+            name -> !name.equals(SiteFeatures.VALIDATION_BY_CLASS) || (validates() && has(name)))
         .filter(name -> !name.equals(SiteFeatures.METRICS) || has(name))
         .filter(name -> !name.equals(SiteFeatures.OWN_BIAS) || mayFitBias())
         .filter(name -> !name.equals(SiteFeatures.CLASS_COUNTS) || wantsClassCounts())

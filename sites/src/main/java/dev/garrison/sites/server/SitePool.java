@@ -21,6 +21,7 @@ import dev.garrison.cluster.remote.DataOffer;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.DataShape;
+import dev.garrison.data.splits.ValidationDraw;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
@@ -165,8 +166,11 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
   }
 
   /** Asks the sites that can to validate on a share of their examples, before {@link #listen}. */
-  public void offerValidation(double share) {
+  public void offerValidation(double share, ValidationDraw draw) {
     handshake.extend(task -> task.addFeatures(SiteFeatures.VALIDATION).setValidationShare(share));
+    if (draw == ValidationDraw.BY_CLASS) {
+      handshake.extend(task -> task.addFeatures(SiteFeatures.VALIDATION_BY_CLASS));
+    }
   }
 
   /** Asks the sites that can for their AUC and balanced accuracy, before {@link #listen}. */

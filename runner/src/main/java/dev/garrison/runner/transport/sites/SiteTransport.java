@@ -192,7 +192,7 @@ public final class SiteTransport implements Transport {
       pool.paceTo(line -> notes.pace(line));
       pool.offerSettings(server.settings());
       if (sitesValidate) {
-        pool.offerValidation(experiment.validationShare());
+        pool.offerValidation(experiment.validationShare(), experiment.validationDraw());
       }
       if (metrics) {
         pool.offerMetrics();
