@@ -108,17 +108,11 @@ public final class Retired {
 
   /** The readings that only stored runs may have, by the name of their plugin. */
   private static final ImmutableSetMultimap<String, String> STORED_READINGS =
-      ImmutableSetMultimap.of(
-          "csv",
-          "reading:literal",
-          "csv",
-          "notation:whole-file",
-          "csv",
-          "findings:ignore",
-          "csv",
-          "guesses:lossy",
-          "imagenet",
-          "revision:1");
+      ImmutableSetMultimap.<String, String>builder()
+          .putAll("csv", "reading:literal", "notation:whole-file", "findings:ignore")
+          .putAll("csv", "guesses:lossy", "codes:guessed")
+          .put("imagenet", "revision:1")
+          .build();
 
   /** The defaults that plugins had up to {@link #LAST_FORMAT}, by the name of their plugin. */
   private static final ImmutableTable<String, String, String> EARLIER_DEFAULTS =

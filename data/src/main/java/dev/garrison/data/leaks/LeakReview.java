@@ -42,7 +42,7 @@ public final class LeakReview {
   private Optional<String> itemKey = Optional.empty();
   private Optional<String> repeatedText = Optional.empty();
   private Optional<TimeOrder> timeOrder = Optional.empty();
-  private List<String> codes = List.of();
+  private List<NumberedCodes> codes = List.of();
 
   /** Has found nothing yet, and will tell the notes what it finds. */
   public LeakReview(Notes notes, Optional<Method> split, Optional<String> splitBy) {
@@ -178,14 +178,18 @@ public final class LeakReview {
   /**
    * Checks what needs no split.
    *
-   * @param keys the columns that look like a person's key, or by which the rows are split
+   * @param key the column that looks like a person's key, and has that warning already
    */
-  public void checkColumns(RawTable table, Set<String> keys) {
-    explained.addAll(keys);
+  public void checkColumns(RawTable table, Optional<String> key) {
+    splitBy.ifPresent(explained::add);
+    codes = NumberedCodes.in(table, explained);
+    key.ifPresent(explained::add);
     LabelLeaks.warnings(table, explained).forEach(notes::add);
-    NumberedCodes found = NumberedCodes.in(table, explained);
-    codes = found.named();
-    found.warnings().forEach(warning -> notes.add(warning.followedBy(inPlaceOfSplitForGroups())));
+    for (NumberedCodes found : codes) {
+      if (!explained.contains(found.column().name())) {
+        notes.add(found.warning().followedBy(inPlaceOfSplitForGroups()));
+      }
+    }
   }
 
   /**
@@ -249,8 +253,8 @@ public final class LeakReview {
     return timeOrder;
   }
 
-  /** The columns of numbers that are named like codes, such as {@code store_id}. */
-  public List<String> codes() {
+  /** The columns of numbers on which the label depends as it does on categories. */
+  public List<NumberedCodes> codes() {
     return List.copyOf(codes);
   }
 

@@ -15,14 +15,12 @@ import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /**
- * The columns of whole numbers that may be codes, such as a store's number, but are read as
- * quantities.
+ * A column of whole numbers that is read as quantities, although the label depends on it as on
+ * categories. It holds codes like a store's number, or keys like a person's.
  *
- * @param named those whose names say so or that number series, which are worth a trial as
- *     categories
- * @param warnings about those on which the label depends as it does on categories
+ * @param count the number of different values
  */
-public record NumberedCodes(List<String> named, List<TableNote> warnings) {
+public record NumberedCodes(RawColumn column, int count) {
   private static final int MOST_ROWS = 10_000;
   private static final int MOST_COLUMNS = 50;
   private static final int ROWS_PER_CODE = 3;
@@ -40,11 +38,10 @@ public record NumberedCodes(List<String> named, List<TableNote> warnings) {
 
   private static final double MOST_KEPT = 0.55;
 
-  static NumberedCodes in(RawTable table, Set<String> skipped) {
+  static List<NumberedCodes> in(RawTable table, Set<String> skipped) {
     int[] rows = table.spread(MOST_ROWS);
     Dependence label = table.dependence(table.label(), rows);
-    List<String> named = new ArrayList<>();
-    List<TableNote> warnings = new ArrayList<>();
+    List<NumberedCodes> found = new ArrayList<>();
     int examined = 0;
     for (RawColumn column : table.inputs()) {
       if (!column.isNumber()
@@ -60,19 +57,19 @@ public record NumberedCodes(List<String> named, List<TableNote> warnings) {
           || codes.length > Math.min(TableLimits.CATEGORIES, rows.length / ROWS_PER_CODE)) {
         continue;
       }
-      if (column.namedAsCode() || Blocks.nameSeries(values)) {
-        named.add(column.name());
-      }
       if (commonValues(values) >= LEAST_VALUES && actAsCategories(values, codes, label)) {
-        warnings.add(
-            column
-                .field()
-                .warning(
-                    "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s",
-                    codes.length, column.field().argument(Kind.CATEGORY), column.splitBy()));
+        found.add(new NumberedCodes(column, codes.length));
       }
     }
-    return new NumberedCodes(named, warnings);
+    return found;
+  }
+
+  TableNote warning() {
+    return column
+        .field()
+        .warning(
+            "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s",
+            count, column.field().argument(Kind.CATEGORY), column.splitBy());
   }
 
   /** Returns whether a label acts as codes, judged by the input that it tells most about. */

@@ -119,7 +119,8 @@ final class Cleaning {
     boolean changed = true;
     while (changed) {
       changed = false;
-      List<Placeholders.Found> candidates = Placeholders.find(fields, rows, options.isLossless());
+      List<Placeholders.Found> candidates =
+          Placeholders.find(fields, rows, options.isLossless(), options.guessesCodes());
       List<Placeholders.Found> confirmed = vote.apply(candidates);
       for (Placeholders.Found found : candidates) {
         Field field = found.field();

@@ -58,8 +58,9 @@ final class Placeholders {
    * Looks at the least and the greatest value of each column of numbers or dates.
    *
    * @param pastSuspects whether to pass over those that were found before, and stay
+   * @param anyValue whether a value that is not conventional counts if it recurs, as in stored runs
    */
-  static List<Found> find(Fields fields, Rows rows, boolean pastSuspects) {
+  static List<Found> find(Fields fields, Rows rows, boolean pastSuspects, boolean anyValue) {
     List<Found> found = new ArrayList<>();
     double[] values = new double[rows.size()];
     for (int k = 0; k < fields.all().size(); k++) {
@@ -73,15 +74,16 @@ final class Placeholders {
         }
         DoubleSummaryStatistics all =
             DoubleStream.of(values).filter(Double::isFinite).summaryStatistics();
-        judge(field, rows, values, all.getMin()).ifPresent(found::add);
-        judge(field, rows, values, all.getMax()).ifPresent(found::add);
+        judge(field, rows, values, all.getMin(), anyValue).ifPresent(found::add);
+        judge(field, rows, values, all.getMax(), anyValue).ifPresent(found::add);
       }
     }
     return found;
   }
 
   /** Zero is never named, since it is the commonest real value of counts and amounts. */
-  private static Optional<Found> judge(Field field, Rows rows, double[] values, double extreme) {
+  private static Optional<Found> judge(
+      Field field, Rows rows, double[] values, double extreme, boolean anyValue) {
     boolean date = field.kind() == Kind.DATE;
     if ((extreme == 0 && !date) || Double.isInfinite(extreme)) {
       return Optional.empty();
@@ -108,7 +110,8 @@ final class Placeholders {
     boolean apart = different.size() > 1 && gap > others.getMax() - others.getMin();
     boolean loneNegative =
         !date && extreme <= -1 && others.getMin() >= 0 && different.size() == MANY;
-    boolean recurs = different.size() > FEW && count >= Math.max(FEW, values.length / 100);
+    boolean recurs =
+        anyValue && different.size() > FEW && count >= Math.max(FEW, values.length / 100);
     boolean usual =
         date
             ? MissingValues.isPlaceholderDate(cell)

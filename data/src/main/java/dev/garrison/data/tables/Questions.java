@@ -1,6 +1,7 @@
 package dev.garrison.data.tables;
 
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.leaks.NumberedCodes;
 import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.tables.inference.KeyColumn;
 import dev.garrison.data.tables.reading.Notes;
@@ -47,5 +48,20 @@ record Questions(Notes notes, Optional<Set<String>> accepted) {
                 key.groups(),
                 ReaderArgument.of("category", column)),
         "end its name with _id if new rows will have other values");
+  }
+
+  /** No trial can tell whether new rows will have the same numbers. */
+  void askAboutCodes(NumberedCodes codes) {
+    String column = codes.column().field().name();
+    ask(
+        column,
+        "column %s looks like numbered keys or codes, since the label jumps from each of its %d numbers to the next"
+            .formatted(Escape.excerpt(column), codes.count()),
+        "say %s if new rows will have other values, %s if they will have the same codes, or %s if they are amounts"
+            .formatted(
+                ReaderArgument.of("split-by", column),
+                ReaderArgument.of("category", column),
+                ReaderArgument.of("number", column)),
+        "name it like person_id if new rows will have other values, cast it to strings if they will have the same codes");
   }
 }

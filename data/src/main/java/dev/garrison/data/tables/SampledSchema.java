@@ -97,6 +97,9 @@ public final class SampledSchema {
         false,
         (review, cleaned) -> {
           review.ofUnsplit(cleaned);
+          if (origin == ShardOrigin.TYPED_TABLE && !options.guessesCodes()) {
+            review.askAboutCodes();
+          }
           SchemaFit fit = cleaned.withMarks().fit(cleaned.rows(), true);
           Schema schema = fit.schema();
           return fit.annotations()

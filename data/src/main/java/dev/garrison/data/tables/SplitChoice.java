@@ -69,6 +69,12 @@ final class SplitChoice {
         && split.options().splitBy().isEmpty()
         && !split.options().is(Method.LATEST)) {
       refuseUnclearKey(split.outline());
+      if (!given.guessesCodes() && request.testFile().isEmpty()) {
+        split
+            .review()
+            .codes()
+            .forEach(new Questions(split.outline().findings().notes())::askAboutCodes);
+      }
     }
     return read(split.options()).withSplit(split.options().argumentsBeyond(given), split.reasons());
   }

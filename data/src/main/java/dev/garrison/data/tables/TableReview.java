@@ -175,14 +175,16 @@ final class TableReview {
   }
 
   void ofColumns(Fields fields, Rows rows) {
-    Set<String> explained = new HashSet<>();
-    keys.stream().findFirst().ifPresent(key -> explained.add(key.column()));
-    options.splitBy().ifPresent(explained::add);
     RawTable table = raw(fields, rows, notes);
-    leaks.checkColumns(table, explained);
+    leaks.checkColumns(table, keys.stream().findFirst().map(KeyColumn::column));
     ImmutableLongArray groups =
         options.groupedBy().isPresent() ? rows.keys() : ImmutableLongArray.of();
     leaks.checkItems(table, groups, rows.sources());
+  }
+
+  /** Asks about the columns of numbers in which {@link #ofColumns} has found codes or keys. */
+  void askAboutCodes() {
+    leaks.codes().forEach(questions::askAboutCodes);
   }
 
   /** Warns of outliers. A stored run's reading may leave out their rows, and gets the others. */
@@ -210,7 +212,7 @@ final class TableReview {
 
   /** Warns of placeholders in rows that cannot change how a model reads them. */
   static void ofFixedRows(Fields fields, Rows rows, Notes notes, Treatment recorded) {
-    for (Placeholders.Found found : Placeholders.find(fields, rows, false)) {
+    for (Placeholders.Found found : Placeholders.find(fields, rows, false, false)) {
       if (!recorded.keepsAll(found.field().name())) {
         found.warn(fields, notes);
       }

@@ -61,7 +61,8 @@ class TableLeaksTest {
             notesOrRefusal(file).stream()
                 .anyMatch(note ->
                     note.contains(table.cause())
-                        || note.matches(".*(undoes this choice|totals:keep).*"));
+                        || note.matches(
+                            ".*(undoes this choice|totals:keep|looks like numbered keys).*"));
         if (!treated || doubts.stream().noneMatch(doubt -> doubt.contains(table.cause()))) {
           missed.add(table + " of seed " + seed + ": " + doubts);
         }
@@ -260,9 +261,8 @@ class TableLeaksTest {
   void numbersThatActAsCodesAreNamedWhateverTheirColumnIsCalled() throws IOException {
     for (String name : List.of("store_id", "filiale")) {
       Path file = new InventedTables(1).stores(name).write(folder);
-      TableFindings found = findings(file, "");
-      Tables.assertSays("say category:" + name, found.warnings());
-      assertEquals(name.equals("store_id") ? List.of(name) : List.of(), found.review().codes());
+      Tables.assertRefuses("category:" + name, () -> findings(file, ""));
+      Tables.assertSays("say category:" + name, findings(file, "split:random").warnings());
       assertEquals(List.of(), findings(file, "category:" + name).warnings());
       assertEquals(List.of(), findings(file, "number:" + name).warnings());
     }

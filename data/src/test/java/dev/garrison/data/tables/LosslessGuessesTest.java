@@ -73,16 +73,16 @@ class LosslessGuessesTest {
   }
 
   @Test
-  void aLabelsRecurringMaximumIsTheUsersDecision() {
+  void aLabelsMaximumOfNinesIsTheUsersDecision() {
     Path file =
         Tables.write(
-            folder, "x,payout", 100, k -> noise() + "," + (k % 10 == 3 ? 20000 : 4000 * noise()));
+            folder, "x,payout", 100, k -> noise() + "," + (k % 10 == 3 ? 99999 : 4000 * noise()));
 
     Tables.assertRefuses(
-        "say number:payout if it is a real value, or missing-values:20000",
+        "say number:payout if it is a real value, or missing-values:99999",
         () -> Tables.read(file, ""));
     assertEquals(100, rows(Tables.read(file, "number:payout")));
-    assertEquals(90, rows(Tables.read(file, "missing-values:20000,missing:mean")));
+    assertEquals(90, rows(Tables.read(file, "missing-values:99999,missing:mean")));
   }
 
   @Test

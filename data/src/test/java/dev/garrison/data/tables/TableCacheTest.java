@@ -38,7 +38,8 @@ class TableCacheTest {
           Treatment.Totals.DROP,
           false,
           TableOptions.Findings.ACT,
-          TableOptions.Guesses.LOSSLESS);
+          TableOptions.Guesses.LOSSLESS,
+          TableOptions.Codes.STRICT);
 
   @TempDir private Path folder;
   private final TableCache cache = new TableCache();

@@ -83,7 +83,8 @@ public final class Tables {
             constant("totals", Treatment.Totals.DROP),
             text("ignore-case").map(Boolean::valueOf).orElse(false),
             constant("findings", TableOptions.Findings.ACT),
-            constant("guesses", TableOptions.Guesses.LOSSLESS)),
+            constant("guesses", TableOptions.Guesses.LOSSLESS),
+            constant("codes", TableOptions.Codes.STRICT)),
         new TableCache());
   }
 

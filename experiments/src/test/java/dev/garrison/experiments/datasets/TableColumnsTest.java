@@ -148,7 +148,8 @@ class TableColumnsTest {
           5% 10%                | label:c      | say task:classification
           yes yes. no           | label:c      | "yes" and "yes." are different classes
           red ｒｅｄ blue        |              | are different categories
-          1 2 5 9 -200          |              | -200 fills 12 of 60 rows
+          1 2 5 9 -999          |              | -999 fills 12 of 60 rows
+          1 2 5 9 -200          |              |
           1.5 2 5 9 -9999       | label:c      | counts as missing; number:c keeps it
           1 2 5 9 -1            |              |
           50 51 52 53 0         |              |

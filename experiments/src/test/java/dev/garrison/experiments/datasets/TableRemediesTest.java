@@ -237,7 +237,8 @@ class TableRemediesTest {
     follow(invented("specimens"), "", "looks like the key", 2);
     follow(new InventedTables(1).farms().write(folder), "", "each value of", 2);
     Path batches = invented("numbered batches");
-    for (String given : List.of("", "split:random", "split:latest")) {
+    follow(batches, "", "the label jumps", 3);
+    for (String given : List.of("split:random", "split:latest")) {
       follow(batches, given, "near copies", 1);
       follow(batches, given, "the label jumps", 2);
     }

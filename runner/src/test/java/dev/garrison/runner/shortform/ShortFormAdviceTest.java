@@ -138,23 +138,16 @@ class ShortFormAdviceTest {
   }
 
   @Test
-  void aStoresNumberBecomesCategoriesAlsoWhenTheRunResumes() throws IOException {
+  void aStoresNumberIsRefusedUntilTheUserMakesItCategories() throws IOException {
     write(new InventedTables(1).stores("store_id"));
+    Outcome refused = attempt(BRIEFLY);
+    assertEquals(2, refused.status(), refused.out());
+    assertTrue(refused.err().contains("category:store_id"), refused.err());
+
     String options = "--max-step 200 --checkpoint-dir " + folder.resolve("run");
-    Outcome first = train(options);
+    Outcome first = train("category:store_id " + options);
     assertTrue(first.result("r2") > 0.95, first.out());
     assertEquals(201, train(options.replace("200 ", "1 ")).result("step"));
-
-    Outcome undone = train(printed(first, "(\\S+) undoes") + " " + BRIEFLY);
-    assertFalse(command(undone).contains("category"), undone.out());
-  }
-
-  @Test
-  @Tag("long")
-  void aStoresNumberThatStaysAQuantityIsNamed() throws IOException {
-    write("store_id,x,y", 120, k -> "%d,%d,%d".formatted(k % 4, k % 17, k % 17 * 9 + k % 7));
-    String advice = printed(train(BRIEFLY), "quantities for the numbers in store_id.* with (\\S+)");
-    assertTrue(command(train(advice + " " + BRIEFLY)).contains("category:store_id"));
   }
 
   @Test

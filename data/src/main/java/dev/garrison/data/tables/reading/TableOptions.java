@@ -31,6 +31,7 @@ import java.util.OptionalInt;
  * @param ignoreCase whether classes that differ only in letter case are one
  * @param findings whether the reader acts on what it establishes
  * @param guesses whether they may remove anything
+ * @param codes how numbers that may be placeholders or keys are treated
  */
 public record TableOptions(
     @Arg(
@@ -122,7 +123,19 @@ public record TableOptions(
             earlier = "lossy",
             help =
                 "lossy, which only stored runs may have, lets guesses remove values, rows and columns, and takes the file's order for time")
-        Guesses guesses) {
+        Guesses guesses,
+    @Arg(
+            name = "codes",
+            value = "strict",
+            earlier = "guessed",
+            help =
+                "guessed, which only stored runs may have, takes a number that lies apart and recurs for a placeholder, and accepts numbered keys as quantities")
+        Codes codes) {
+  /** How numbers that may be placeholders or keys are treated. */
+  public enum Codes {
+    STRICT,
+    GUESSED
+  }
 
   /** Whether a guess may remove anything. */
   public enum Guesses {
@@ -176,6 +189,11 @@ public record TableOptions(
     return acts() && guesses == Guesses.LOSSLESS;
   }
 
+  /** Returns true for the readings of releases up to 0.10.0, which stored runs keep. */
+  public boolean guessesCodes() {
+    return !isLossless() || codes == Codes.GUESSED;
+  }
+
   /** Whether some rows may decide that others are totals or hold placeholders. */
   public boolean comparesRows() {
     return acts() && !isolated;
@@ -211,7 +229,8 @@ public record TableOptions(
         totals,
         ignoreCase,
         findings,
-        guesses);
+        guesses,
+        codes);
   }
 
   /** Returns the arguments that give this split, where other options lack them. */

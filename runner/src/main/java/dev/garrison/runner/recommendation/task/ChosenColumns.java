@@ -3,7 +3,6 @@ package dev.garrison.runner.recommendation.task;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.data.leaks.LeakReview;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,7 +24,7 @@ public final class ChosenColumns {
   }
 
   /** Adds columns to the categories that the user has listed. */
-  static PluginSpec asCategories(PluginSpec spec, List<String> columns) {
+  private static PluginSpec asCategories(PluginSpec spec, List<String> columns) {
     Stream<String> all =
         Stream.concat(Stream.ofNullable(spec.args().get(CATEGORY)), columns.stream());
     return columns.isEmpty() ? spec : spec.set(CATEGORY, String.join("+", all.toList()));
@@ -42,15 +41,5 @@ public final class ChosenColumns {
         listed(earlier.args(), CATEGORY).filter(name -> !decided.contains(name)).toList();
 
     return asCategories(spec, categories);
-  }
-
-  /**
-   * Returns the columns of numbers that may be categories, such as {@code store_id}, if they are
-   * worth a trial and an argument can list them.
-   */
-  static List<String> codes(DataSummary data) {
-    return data.review().map(LeakReview::codes).orElse(List.of()).stream()
-        .filter(BETWEEN_NAMES::matchesNoneOf)
-        .toList();
   }
 }

@@ -35,6 +35,10 @@ final class ChosenReading {
         && !spec.args().containsKey("guesses")
         && earlier.filter(run -> run.resumed() && run.saved().guessesLossily()).isPresent()) {
       return complete(spec.set("guesses", "lossy"), given, earlier);
+    } else if (spec.isOneOf(Csv.class)
+        && !spec.args().containsKey("codes")
+        && earlier.filter(run -> run.resumed() && run.saved().guessesCodes()).isPresent()) {
+      return complete(spec.set("codes", "guessed"), given, earlier);
     } else if (!isOpen(spec)) {
       return spec;
     }

@@ -3,8 +3,6 @@ package dev.garrison.runner.recommendation.task;
 import com.google.errorprone.annotations.FormatMethod;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.text.Escape;
-import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.results.scores.Counts;
@@ -23,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Lets cross-validation choose a table's codes, task, model and class weights. The simpler choice
- * stands unless another is clearly better. After a change here, run benchmarks/peers/short_form.py.
+ * Lets cross-validation choose a table's task, model and class weights. The simpler choice stands
+ * unless another is clearly better. After a change here, run benchmarks/peers/short_form.py.
  */
 final class ModelSearch {
   /** A rare class has less than this part of an equal share. */
@@ -75,8 +73,7 @@ final class ModelSearch {
                   : "; the model is a default one, and --model mlp gives a net"));
       return Optional.empty();
     }
-    Contest plain = contests.of(read);
-    Contest contest = withCodes(plain).orElse(plain);
+    Contest contest = contests.of(read);
     DataSummary data = contest.data();
     Trial winner = vote.trimmed(contest.winner());
     Optional<Choice> count = asCount(data, winner);
@@ -116,43 +113,6 @@ final class ModelSearch {
                 .map(option -> "--" + option.name()))
         .findFirst()
         .map(name -> name + " is given");
-  }
-
-  /** The contest with numbered codes as categories, if that is clearly better. */
-  private Optional<Contest> withCodes(Contest plain) {
-    List<String> codes = ChosenColumns.codes(plain.data());
-    Trial before = plain.winner();
-    Optional<Contest> tried =
-        Optional.of(codes)
-            .filter(some -> !some.isEmpty())
-            .map(some -> ChosenColumns.asCategories(plain.data().experiment(), some))
-            .flatMap(spec -> DataSummary.tryRead(registry, spec))
-            // The answers are compared row by row
-            .filter(data ->
-                data.examples() == plain.data().examples()
-                    && Contests.width(data) <= Contests.MAX_WIDTH)
-            .map(contests::of)
-            .filter(contest -> contest.winner().rows() == before.rows());
-    Optional<Contest> coded =
-        tried.filter(contest -> contests.clearlyBeats(contest.winner(), before));
-    if (coded.isEmpty() && tried.isPresent()) {
-      note(
-          "quantities for the numbers in %s, since categories are not clearly better: the %s is %.3f, and %.3f with %s",
-          Escape.excerpt(String.join(", ", codes)),
-          before.metric(),
-          before.score(),
-          tried.get().winner().score(),
-          ReaderArgument.of("category", String.join("+", codes)));
-    }
-    coded.ifPresent(contest ->
-        note(
-            "categories for the numbers in %s, which take the %s from %.3f to %.3f; the scores then hold only for numbers that occur in training, and %s undoes this choice",
-            Escape.excerpt(String.join(", ", codes)),
-            before.metric(),
-            before.score(),
-            contest.winner().score(),
-            ReaderArgument.of("number", String.join("+", codes))));
-    return coded;
   }
 
   private void tell(Contest contest) {
