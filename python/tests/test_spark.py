@@ -24,7 +24,7 @@ from spark_support import QUICK_JVM, STORED_ROWS, local_session, programs_below
 
 from garrison import GarrisonError
 from garrison._bridge import installation
-from garrison.spark import GarrisonClassifier, GarrisonModel, GarrisonRegressor
+from garrison.spark import GarrisonClassifier, GarrisonModel, GarrisonRegressor, _jvm
 
 # NA is North America, and decides the label as much as x does
 ROWS = """SELECT id AS member, if(id % 40 = 7, NULL, sin(id)) AS x, float(cos(3 * id)) AS `y.z`,
@@ -255,6 +255,53 @@ def test_a_model_passes_through_a_pipeline_of_java(spark, pipeline, new, tmp_pat
     assert GarrisonModel.load(str(stage)).transform(new).schema == scored.schema
 
 
+def test_a_column_in_another_unit_is_refused_unless_it_is_accepted(pipeline, new):
+    model = pipeline.stages[-1]
+    converted = new.limit(40).withColumn("x", 100 * new.x).repartition(8)
+    with pytest.raises(GarrisonError, match=r"column x: is far off .* the model's accept"):
+        model.transform(converted)
+    assert len(model.copy().setAccept(["x"]).transform(converted).collect()) == 40
+
+
+def test_a_partition_of_extreme_rows_is_no_other_unit(pipeline, new):
+    extreme = new.limit(50).withColumn("x", 100 * new.x)
+    assert len(pipeline.stages[-1].transform(extreme.union(new)).collect()) == 10_050
+
+
+def test_a_file_in_another_unit_is_refused(spark, tmp_path):
+    cells = "(2 + sin(id)) * if(id < 300, 1000, 1) AS x", "cos(id) AS label"
+    spark.range(0, 1500, 1, 5).selectExpr(*cells).write.parquet(str(tmp_path / "t"))
+    with pytest.raises(GarrisonError, match=r"1 of .* 5 files .*part-00000.* set badFiles to drop"):
+        GarrisonRegressor(max_step=2).fit(spark.read.parquet(str(tmp_path / "t")))
+
+
+@pytest.mark.parametrize("part", ["paramMap", "defaultParamMap"])
+def test_an_estimator_that_was_saved_to_warn_of_files_refuses_them(spark, tmp_path, part):
+    java = _jvm.java_class(spark, "GarrisonRegressor")
+    GarrisonRegressor().save(str(tmp_path / "python"))
+    java().save(str(tmp_path / "java"))
+    for checksum in list(tmp_path.rglob("*.crc")):
+        checksum.unlink()
+    for file in tmp_path.glob("*/metadata/part-*"):
+        stored = json.loads(file.read_text())
+        stored[part]["badFiles"] = "warn"
+        file.write_text(json.dumps(stored))
+    assert GarrisonRegressor.load(str(tmp_path / "python")).getOrDefault("badFiles") == "refuse"
+    assert java.load(str(tmp_path / "java")).getBadFiles() == "refuse"
+
+
+def test_predict_refuses_a_saved_model_with_another_checkpoint(saved, new, tmp_path):
+    (stage,) = saved.glob("stages/1_*")
+    folder = shutil.copytree(stage, tmp_path / "model")
+    for file in list(folder.glob("model.ckpt-0.*")):
+        shutil.copy(file, folder / file.name.replace("-0.", "-100."))
+    new.limit(3).write.parquet(str(tmp_path / "new"))
+    predict = [installation.home() / "bin/garrison", "predict", folder, "--input", tmp_path / "new"]
+    done = subprocess.run(predict, capture_output=True, text=True, check=False)
+    assert done.returncode == 2
+    assert "model.ckpt-100.index: is damaged or was edited" in done.stderr
+
+
 def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
     (stage,) = saved.glob("stages/1_*")
     folder = shutil.copytree(stage, tmp_path / "model", ignore=shutil.ignore_patterns("*.crc"))
@@ -269,7 +316,7 @@ def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
         GarrisonModel.load(str(tmp_path))
 
 
-@pytest.mark.parametrize("name", ["run.json", "schema.json", "outcome.json"])
+@pytest.mark.parametrize("name", ["run.json", "schema.json", "outcome.json", "digests.json"])
 def test_a_model_with_a_file_of_a_later_format_is_refused(name, spark, saved, tmp_path):
     (stage,) = saved.glob("stages/1_*")
     folder = shutil.copytree(stage, tmp_path / "model", ignore=shutil.ignore_patterns("*.crc"))

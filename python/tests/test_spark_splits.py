@@ -124,6 +124,7 @@ def test_a_run_that_held_out_single_rows_resumes_with_them(spark, tmp_path):
     stored = tmp_path / "run.json"
     assert "/held-out.rows" in stored.read_text()
     stored.write_text(stored.read_text().replace("/held-out.rows", "/test.rows"))
+    (tmp_path / "digests.json").unlink()
     assert estimator.fit(table).outcome.step == 10
     assert estimator.fit(table).outcome.step == 15
 
@@ -137,11 +138,29 @@ def test_a_run_that_holds_out_patients_resumes_on_other_partitions(spark, tmp_pa
 
 
 @pytest.mark.long
-def test_a_labels_recurring_maximum_is_the_users_decision(spark):
+def test_a_labels_maximum_of_nines_is_the_users_decision(spark):
     table = spark.sql(
-        "SELECT sin(id) AS x, if(id % 10 = 3, 20000, pmod(hash(id), 4000)) AS cost FROM range(400)"
+        "SELECT sin(id) AS x, if(id % 10 = 3, 99999, pmod(hash(id), 4000)) AS cost FROM range(400)"
     )
     given = {"labelCol": "cost", "numWorkers": 3, "max_step": 2}
     with pytest.raises(GarrisonError, match=r"filter such rows out.*list cost in accept"):
         GarrisonRegressor(**given).fit(table)
     assert GarrisonRegressor(accept=["cost"], **given).fit(table).transform(table).count() == 400
+
+
+def test_a_persons_number_is_the_users_decision(spark):
+    table = spark.sql(
+        "SELECT 1000 + id DIV 8 AS nr, sin(id) AS x, pmod(hash(id DIV 8), 9) + 4 * sin(id) AS wage"
+        " FROM range(960)"
+    )
+    with pytest.raises(GarrisonError, match=r"column nr looks like numbered keys.*nr in accept"):
+        GarrisonRegressor(labelCol="wage", numWorkers=3, max_step=2).fit(table)
+
+
+@pytest.mark.long
+def test_validation_has_every_class_that_training_can_spare(spark):
+    table = spark.sql(
+        "SELECT sin(id) AS x, if(id < 60, 2 + id % 10, id % 2) AS label FROM range(1000)"
+    )
+    given = {"numWorkers": 3, "max_step": 2, "keep_best": True, "validation_share": 0.05}
+    assert not [w for w in GarrisonClassifier(**given).fit(table).warnings if "validation" in w]

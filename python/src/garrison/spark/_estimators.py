@@ -12,7 +12,15 @@ from pyspark.ml.util import DefaultParamsReadable, DefaultParamsWritable
 from garrison._errors import GarrisonError
 from garrison.spark import _jvm
 from garrison.spark._model import GarrisonModel
-from garrison.spark._params import ClassOutputs, Outputs, merged, param, to_options, words
+from garrison.spark._params import (
+    ClassOutputs,
+    HasAccept,
+    Outputs,
+    merged,
+    param,
+    to_options,
+    words,
+)
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame
@@ -23,6 +31,7 @@ class _Estimator(
     HasFeaturesCol,
     HasLabelCol,
     HasSeed,
+    HasAccept,
     Outputs,
     DefaultParamsReadable,
     DefaultParamsWritable,
@@ -37,13 +46,12 @@ class _Estimator(
         "numNodes", "the tasks that run them; 0: one per executor", TypeConverters.toInt
     )
     testFile = param("testFile", "a table of test rows on the driver", TypeConverters.toString)
-    badFiles = param("badFiles", "warn, drop or ignore", TypeConverters.toString)
-    accept = param("accept", "doubtful columns that are right", TypeConverters.toListString)
+    badFiles = param("badFiles", "refuse, drop or ignore", TypeConverters.toString)
     options = param("options", "further options of the run, by name", to_options)
 
     def __init__(self, given: dict[str, Any]) -> None:
         super().__init__()
-        self._setDefault(numWorkers=7, f=1, numNodes=0, seed=0, badFiles="warn", options={})
+        self._setDefault(numWorkers=7, f=1, numNodes=0, seed=0, badFiles="refuse", options={})
         self.setParams(**given)
 
     def setParams(self, **given: Any) -> Self:
@@ -75,6 +83,10 @@ class _Estimator(
         if reader.loadMetadata(path, reader.sc)["class"].endswith(".GarrisonModel"):
             raise GarrisonError(f"{path}: is a fitted model; load it with GarrisonModel.load")
         loaded: Self = reader.load(path)
+        # Estimators that were saved up to 0.10.0 have warn, at least as their default
+        loaded._setDefault(badFiles="refuse")
+        if loaded.getOrDefault("badFiles") == "warn":
+            loaded._set(badFiles="refuse")
         return loaded
 
     def setLabelCol(self, value: str) -> Self:

@@ -18,11 +18,14 @@ from pyspark.sql import DataFrame, SparkSession
 
 from garrison._simulations.outcome import Outcome, read_outcome
 from garrison.spark import _jvm
-from garrison.spark._params import ClassOutputs
+from garrison.spark._params import ClassOutputs, HasAccept
 
 
-class GarrisonModel(Model, ClassOutputs, MLReadable, MLWritable):
+class GarrisonModel(Model, ClassOutputs, HasAccept, MLReadable, MLWritable):
     """What `fit` returns. `transform` adds its answers to a table, on the executors.
+
+    It first reads the table once, and refuses a column that is in another unit than in training.
+    `setAccept` lets such columns pass.
 
     `save` and `load` take any of Spark's file systems. A saved model is a run's folder, which
     `garrison predict` takes too.
@@ -81,6 +84,7 @@ class GarrisonModel(Model, ClassOutputs, MLReadable, MLWritable):
                 if self.isDefined(known)
             }
             names.setdefault("thresholds", [])
+            names.setdefault("accept", [])
             _jvm.copy_params(session, self, java, **names)
             return DataFrame(java.transform(dataset._jdf), session)
 

@@ -71,6 +71,15 @@ def _plain(value: Any) -> Any:
     return [_plain(part) for part in value] if isinstance(value, Iterable) else str(value)
 
 
+class HasAccept(Params):
+    accept = param("accept", "doubtful columns that are right", TypeConverters.toListString)
+
+    def setAccept(self, value: Sequence[str]) -> Self:
+        """Names the columns that are right, although they look like a key or another unit."""
+        self._set(accept=value)
+        return self
+
+
 class Outputs(HasPredictionCol):
     def setPredictionCol(self, value: str) -> Self:
         self._set(predictionCol=value)

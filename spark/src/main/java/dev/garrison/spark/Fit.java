@@ -76,7 +76,7 @@ final class Fit {
       List<StructField> forSplit =
           searchesSplit
               ? SplitColumns.beside(
-                  features, others, table, programs.library(), Sharding.isLossy(resumed))
+                  features, others, table, programs.library(), Reading.of(resumed) == Reading.LOSSY)
               : List.of();
       List<Feature> carried = new ArrayList<>(features);
       forSplit.forEach(field -> carried.add(new Feature(field.name(), List.of(), 0)));

@@ -12,6 +12,7 @@ import org.apache.spark.ml.Model;
 import org.apache.spark.ml.param.DoubleArrayParam;
 import org.apache.spark.ml.param.Param;
 import org.apache.spark.ml.param.ParamMap;
+import org.apache.spark.ml.param.StringArrayParam;
 import org.apache.spark.ml.util.DefaultParamsReader;
 import org.apache.spark.ml.util.DefaultParamsWriter;
 import org.apache.spark.ml.util.MLReader;
@@ -49,6 +50,7 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
     setDefault(probabilityCol(), "probability");
     setDefault(rawPredictionCol(), "rawPrediction");
     setDefault(predictedLabelCol(), "predictedLabel");
+    setDefault(accept(), new String[0]);
   }
 
   /** Reads one that Java or Python has saved. */
@@ -104,6 +106,7 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
     try {
       Installation programs = Installation.of(spark);
       bytes.readWeights(programs, run);
+      UnitCheck.run(table, run, List.of(getAccept()), programs);
       Broadcast<ModelBytes> sent = JavaSparkContext.fromSparkContext(spark).broadcast(bytes);
       return new Scoring(programs, sent, run, table.schema(), outputs().keySet(), getThresholds())
           .appendTo(table, scored);
@@ -252,6 +255,22 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
   /** Sets {@link #thresholds}. */
   public final GarrisonModel setThresholds(double... value) {
     set(thresholds(), value.clone());
+    return this;
+  }
+
+  /** The columns that are right, although they seem to be in another unit than in training. */
+  public final StringArrayParam accept() {
+    return new StringArrayParam(this, "accept", "the doubtful columns that are right as they are");
+  }
+
+  /** Returns {@link #accept}. */
+  public final String[] getAccept() {
+    return getOrDefault(accept()).clone();
+  }
+
+  /** Sets {@link #accept}. */
+  public final GarrisonModel setAccept(String... value) {
+    set(accept(), value.clone());
     return this;
   }
 }

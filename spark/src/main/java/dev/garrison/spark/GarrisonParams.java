@@ -29,7 +29,7 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
     setDefault(numNodes(), 0);
     setDefault(seed(), 0L);
     setDefault(testFile(), "");
-    setDefault(badFiles(), "warn");
+    setDefault(badFiles(), "refuse");
     setDefault(accept(), new String[0]);
     setDefault(options(), new String[0]);
   }
@@ -216,13 +216,22 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
     return self();
   }
 
-  /** What to do about files that disagree: warn, drop or ignore. The default is warn. */
+  /** What to do about files that disagree: refuse, drop or ignore. The default is refuse. */
   public final Param<String> badFiles() {
-    return new Param<>(
+    return new Param<String>(
         uid(),
         "badFiles",
-        "what to do about files that disagree: warn, drop or ignore",
-        ParamValidators.inArray(List.of("warn", "drop", "ignore")));
+        "what to do about files that disagree: refuse, drop or ignore",
+        ParamValidators.inArray(List.of("refuse", "drop", "ignore"))) {
+      private static final long serialVersionUID = 1L;
+
+      /** Estimators that were saved up to 0.10.0 have warn, at least as their default. */
+      @Override
+      public String jsonDecode(String json) {
+        String stored = super.jsonDecode(json);
+        return stored.equals("warn") ? "refuse" : stored;
+      }
+    };
   }
 
   /** Returns {@link #badFiles}. */
@@ -236,7 +245,7 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
     return self();
   }
 
-  /** The columns that are right, although a fit refuses them as doubtful. The default is none. */
+  /** The columns that are right, although a fit or its model refuses them. The default is none. */
   public final StringArrayParam accept() {
     return new StringArrayParam(this, "accept", "the doubtful columns that are right as they are");
   }

@@ -103,6 +103,9 @@ interface Library {
   String packSources(
       String column, List<byte[]> panels, Map<String, Long> rows, Integer workers, Integer f);
 
+  /** Refuses rows of {@link Cells} with a column in another unit, unless it is accepted. */
+  void checkUnits(String schema, byte[] header, List<byte[]> rows, List<String> accepted);
+
   /**
    * Loads a model. The result takes a table's header, and gives the function that answers its rows.
    * An empty row ends the table. Pass their exceptions through {@link LibraryLoader#translate}.

@@ -61,6 +61,12 @@ final class Scoring implements UDF1<Row, Row> {
     return cells;
   }
 
+  static Column[] columns(List<Feature> features, StructType table) {
+    return features.stream()
+        .map(feature -> Feature.quoted(field(feature, table).name()))
+        .toArray(Column[]::new);
+  }
+
   private static StructField field(Feature feature, StructType table) {
     return Feature.find(table, feature.column(), "the model's input");
   }
@@ -69,11 +75,7 @@ final class Scoring implements UDF1<Row, Row> {
   Dataset<Row> appendTo(Dataset<?> table, StructType scored) {
     StructField[] outputs =
         Arrays.copyOfRange(scored.fields(), scored.length() - added.length, scored.length());
-    Column inputs =
-        functions.struct(
-            features.stream()
-                .map(feature -> Feature.quoted(field(feature, table.schema()).name()))
-                .toArray(Column[]::new));
+    Column inputs = functions.struct(columns(features, table.schema()));
     String temporary = Identifiable$.MODULE$.randomUID("garrison");
     Column all = functions.col("*");
     return table

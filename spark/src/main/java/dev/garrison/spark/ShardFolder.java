@@ -22,7 +22,6 @@ import org.apache.spark.Partitioner;
 /** A private folder for one task's rows, which is deleted when it is closed. */
 record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   private static final int MAX_NOTES = 100;
-  private static final String LOSSY = ",guesses:lossy";
 
   /**
    * A result, or why it could not be made. A task returns this, since Spark would repeat one that
@@ -77,7 +76,7 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
 
   /** Learns the schema from a sample, whose strings are categories unless dates or identifiers. */
   Made<String> schema(
-      Columns columns, Iterator<byte[]> sample, String task, List<String> accepted, boolean lossy)
+      Columns columns, Iterator<byte[]> sample, String task, List<String> accepted, Reading reading)
       throws IOException {
     Columns.Seen seen = columns.new Seen();
     write(
@@ -88,10 +87,11 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
         row -> "sample");
     List<Integer> dates =
         columns.strings().stream()
-            .filter(k -> !lossy && k != columns.label() && !columns.unused().contains(k))
+            .filter(k ->
+                reading != Reading.LOSSY && k != columns.label() && !columns.unused().contains(k))
             .filter(k -> programs.library().areDates(seen.texts(k)))
             .toList();
-    String table = table(columns, seen, task, true, dates) + source(columns) + (lossy ? LOSSY : "");
+    String table = table(columns, seen, task, true, dates) + source(columns) + reading.arguments;
     Made<String> schema =
         make(library ->
             library.schema(
@@ -114,7 +114,8 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   Made<String> dissent(Columns columns, Columns.Seen seen, String task) {
     // One file of junk can make a column look like an identifier, so the vote has to see it
     // The vote makes no schema, so it asks nothing about the label
-    return make(library -> library.dissent(table(columns, seen, task, false, List.of()) + LOSSY));
+    return make(library ->
+        library.dissent(table(columns, seen, task, false, List.of()) + Reading.LOSSY.arguments));
   }
 
   /** Writes one worker's shard, and returns its manifest. */
@@ -132,9 +133,9 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
 
   /** Returns the arguments of the split that suits a sample. */
   Made<Map<String, String>> split(
-      Columns columns, Iterator<byte[]> sample, String schema, boolean lossy) throws IOException {
+      Columns columns, Iterator<byte[]> sample, String schema, Reading reading) throws IOException {
     write(columns, sample, row -> "sample");
-    String table = underSchema(columns, "sample", schema) + source(columns) + (lossy ? LOSSY : "");
+    String table = underSchema(columns, "sample", schema) + source(columns) + reading.arguments;
     return make(library -> library.chosenSplit(table));
   }
 

@@ -49,17 +49,10 @@ record Sharding(
   /** The test file of a run whose rows were held out singly, as all were before 0.9.0. */
   private static final String SINGLE_ROWS = "test";
 
-  /** The manifest of a run whose table was read with lossy guesses, as all were before 0.10.0. */
-  private static final String LOSSY_MANIFEST = "manifest.json";
-
   /** Returns whether to search for a split, given the data of the run that is resumed, if any. */
   static boolean searchesSplit(TableSettings settings, Map<String, String> resumed) {
     return settings.testFile().isEmpty()
         && !resumed.getOrDefault("test-file", "").matches(".*/" + SINGLE_ROWS + "\\.\\w+");
-  }
-
-  static boolean isLossy(Map<String, String> resumed) {
-    return resumed.getOrDefault("file", "").endsWith("/" + LOSSY_MANIFEST);
   }
 
   SparkTable prepare(Dataset<Row> table, Columns columns) throws IOException {
@@ -105,8 +98,8 @@ record Sharding(
               .formatted(count, workers, FEWEST_PER_WORKER));
     }
     Map<String, String> earlier = resumed.get();
-    boolean lossy = isLossy(earlier);
-    if (!lossy) {
+    Reading reading = Reading.of(earlier);
+    if (reading != Reading.LOSSY) {
       Optional<TotalRows> totals = TotalRows.in(all, count, columns, programs);
       if (totals.isPresent()) {
         all = all.filter(totals.get().others());
@@ -130,20 +123,28 @@ record Sharding(
                 sources.isPresent() ? sources.get().sample(sampleRows) : row -> true,
                 settings.task(),
                 accepted(columns),
-                lossy,
+                reading,
                 programs)
             .orRefuse(say);
     boolean searches = searchesSplit(settings, earlier);
     Optional<Rank> rank =
         searches
-            ? new SplitSearch(columns, schema, lossy, programs, say).rank(all, count)
+            ? new SplitSearch(columns, schema, reading, programs, say).rank(all, count)
             : Optional.empty();
     Holdout holdout = byRow;
     if (rank.isPresent()) {
       int testRows = (int) Math.ceil(test * (double) count);
       int validationRows = (int) Math.ceil((held - test) * (double) count);
       holdout = Holdout.byRank(all, rank.get(), testRows, validationRows);
-      sources = sources(columns, all.filter(holdout::isTraining), 1);
+    }
+    if (reading == Reading.CURRENT
+        && validation > 0
+        && Json.parse(schema).path("label").has("classes")
+        && !(holdout.rank() instanceof Rank.ByTime)) {
+      holdout = holdout.validatingEachClass(all, columns);
+    }
+    if (rank.isPresent() || !holdout.equals(byRow)) {
+      sources = sources(columns, all.filter(holdout::isTraining), rank.isPresent() ? 1 : 1 - held);
     }
     JavaRDD<byte[]> training = all.filter(holdout::isTraining);
     Optional<SourceRanking.Packing> packing =
@@ -152,7 +153,7 @@ record Sharding(
         packing.map(packed -> HashedRows.sorted(training, packed.workers())).orElse(training);
     Path manifest =
         here.merge(
-            lossy ? LOSSY_MANIFEST : "shards.json",
+            reading.manifest,
             parts(columns, shards, schema, programs),
             line -> {
               // Shards differ by chance or by design, so only the notes on their cells count
@@ -213,7 +214,7 @@ record Sharding(
       Function<byte[], Boolean> eligible,
       String task,
       List<String> accepted,
-      boolean lossy,
+      Reading reading,
       Installation programs) {
     int each = 1 + sampleRows / all.getNumPartitions();
     return HashedRows.sorted(
@@ -221,7 +222,7 @@ record Sharding(
             new ShardRow.ByWorker(1))
         .mapPartitions(rows -> {
           try (ShardFolder folder = ShardFolder.create(programs)) {
-            return List.of(folder.schema(columns, rows, task, accepted, lossy)).iterator();
+            return List.of(folder.schema(columns, rows, task, accepted, reading)).iterator();
           }
         })
         .collect()

@@ -35,6 +35,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
   private static final int FEWEST_ROWS = 200;
   private static final int MOST_ROWS = 5000;
   private static final int CELLS = 5_000_000;
+  private static final int MAX_NAMED = 3;
 
   static SourceFiles check(
       Dataset<Row> table, Columns columns, TableSettings settings, Installation programs) {
@@ -42,7 +43,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     String setting = programs.embedded() ? "badFiles" : "spark.garrison.badFiles";
     if (settings.badFiles().equals("ignore")
         // An estimator's table often has no files, or one
-        || (programs.embedded() && count < FEWEST_FILES && settings.badFiles().equals("warn"))) {
+        || (programs.embedded() && count < FEWEST_FILES && settings.badFiles().equals("refuse"))) {
       return new SourceFiles(table, List.of());
     } else if (count < FEWEST_FILES || count > MOST_FILES) {
       return unchecked(
@@ -78,15 +79,19 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     } else if (found.value().isEmpty()) {
       return new SourceFiles(table, List.of());
     }
-    List<String> warnings = new ArrayList<>(found.notes());
     Object[] bad = found.value().lines().toArray();
-    if (settings.badFiles().equals("warn")) {
-      warnings.add(
-          "warn: the rows of these files reach every worker, so --f does not protect against them; correct them, or set "
-              + setting
-              + "=drop");
-      return new SourceFiles(table, warnings);
+    if (settings.badFiles().equals("refuse")) {
+      throw new Refusal(
+          "%d of the table's %d files %s with the others, and f does not protect against rows that reach every worker (%s); correct the table, or set %s to drop, or to ignore if the files are right"
+              .formatted(
+                  bad.length,
+                  count,
+                  bad.length == 1 ? "disagrees" : "disagree",
+                  String.join("; ", found.notes().subList(0, Math.min(bad.length, MAX_NAMED))),
+                  setting));
     }
+    List<String> warnings = new ArrayList<>();
+    found.notes().forEach(note -> warnings.add("warn: " + note));
     warnings.add("warn: %d of the table's %d files are dropped".formatted(bad.length, count));
     return new SourceFiles(
         table.filter(functions.not(functions.input_file_name().isin(bad))), warnings);
@@ -131,9 +136,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
       }
       return new ShardFolder.Made<>(
           String.join("\n", bad.keySet()),
-          bad.entrySet().stream()
-              .map(file -> "warn: " + file.getKey() + ": " + file.getValue())
-              .toList(),
+          bad.entrySet().stream().map(file -> file.getKey() + ": " + file.getValue()).toList(),
           error);
     }
   }

@@ -16,11 +16,10 @@ import org.apache.spark.api.java.JavaRDD;
  * Lets Garrison's reader choose the split of a sample on an executor, as it does for a table in
  * memory: by a person's key, by equal inputs or by time.
  *
- * @param lossy whether to choose as for a run of 0.9.0
  * @param say gets lines that begin with {@code info:} or {@code warn:}
  */
 record SplitSearch(
-    Columns columns, String schema, boolean lossy, Installation programs, Consumer<String> say) {
+    Columns columns, String schema, Reading reading, Installation programs, Consumer<String> say) {
   /** The sample has about so many rows for each way of grouping them. */
   private static final double SAMPLE_ROWS = 5000;
 
@@ -53,7 +52,7 @@ record SplitSearch(
     if (!method.equals("latest")) {
       say.accept("info: rows with one value of column %s are held out together".formatted(name));
       return Optional.of(Rank.byCells(columns, column));
-    } else if (lossy && columns.strings().containsAll(column)) {
+    } else if (reading == Reading.LOSSY && columns.strings().containsAll(column)) {
       return Optional.empty();
     }
     say.accept(
@@ -117,7 +116,7 @@ record SplitSearch(
     // The task must not refer to this record, which Spark cannot send
     Columns table = columns;
     String json = schema;
-    boolean earlier = lossy;
+    Reading earlier = reading;
     Installation installed = programs;
     return sample
         .mapPartitions(rows -> {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param statements of which the last gives the table
  * @param task classification, regression or auto
  * @param testFile on the driver; empty to hold rows out
- * @param badFiles warn, drop or ignore
+ * @param badFiles refuse, drop or ignore
  * @param accept the columns that are right, although they look wrong
  */
 record TableSettings(
@@ -50,7 +50,7 @@ record TableSettings(
               + (table.contains("/") && !table.contains("`") ? "parquet.`" + table + "`" : table));
     }
     String task = conf.apply(PREFIX + "task", "auto");
-    String badFiles = conf.apply(PREFIX + "badFiles", "warn");
+    String badFiles = conf.apply(PREFIX + "badFiles", "refuse");
     if (statements.isEmpty()) {
       throw new Refusal(
           PREFIX
@@ -62,9 +62,9 @@ record TableSettings(
     } else if (!task.matches("auto|classification|regression")) {
       throw new Refusal(
           PREFIX + "task: expected classification or regression, got \"" + task + "\"");
-    } else if (!badFiles.matches("warn|drop|ignore")) {
+    } else if (!badFiles.matches("refuse|drop|ignore")) {
       throw new Refusal(
-          PREFIX + "badFiles: expected warn, drop or ignore, got \"" + badFiles + "\"");
+          PREFIX + "badFiles: expected refuse, drop or ignore, got \"" + badFiles + "\"");
     } else if (words.stream().anyMatch(word -> word.matches("(?s)--(dataset|experiment)(=.*)?"))) {
       throw new Refusal("--dataset: Spark's table is the data; leave one of the two out");
     }

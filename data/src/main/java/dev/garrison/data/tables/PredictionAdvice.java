@@ -24,7 +24,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Checks new examples that can be read, but whose predictions would mislead. One thread. */
@@ -86,10 +85,13 @@ final class PredictionAdvice {
     }
   }
 
-  /** After the last example, refuses the columns of numbers that are in another unit. */
-  void refuseOtherUnits(Optional<String> accept) {
-    List<String> accepted =
-        Lists.transform(accept.map(file.names()::split).orElse(List.of()), ColumnNames::key);
+  /**
+   * After the last example, refuses the columns of numbers that are in another unit.
+   *
+   * @param inProgram whether the user gives {@code accept} to a program like Spark
+   */
+  void refuseOtherUnits(List<String> accept, boolean inProgram) {
+    List<String> accepted = Lists.transform(accept, ColumnNames::key);
     List<TableNote> problems = new ArrayList<>();
     Map<String, String> farOff = drift.farOff();
     numbers.forEach((k, own) -> {
@@ -108,11 +110,15 @@ final class PredictionAdvice {
                           < Math.abs(scaling.apply(own.mean()))));
       if ((differs || (far && own.count() >= MIN_REFUSED_ROWS))
           && !accepted.contains(ColumnNames.key(field.name()))) {
+        String how = differs ? ValueParser.unitsDiffer(found, expected) : farOff.get(field.name());
         problems.add(
-            field.warning(
-                "%s: %s; convert it, or add --table %s if the cells are right",
-                differs ? ValueParser.unitsDiffer(found, expected) : farOff.get(field.name()),
-                ListArgument.of("accept", field.name())));
+            inProgram
+                ? field.warning(
+                    "%s: %s; convert it, or list it in the model's accept if the cells are right",
+                    how)
+                : field.warning(
+                    "%s: %s; convert it, or add --table %s if the cells are right",
+                    how, ListArgument.of("accept", field.name())));
       }
     });
     file.notes().refuseIfAny(problems);

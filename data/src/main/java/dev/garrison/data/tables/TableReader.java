@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 
 /**
  * Encodes a table under a schema, in one pass and constant memory. It needs no labels, and gives an
- * example for each row that is not empty: missing cells are filled in and unknown categories count
+ * example for each row, even an empty one: missing cells are filled in and unknown categories count
  * as none, with a warning at the end. One thread.
  */
 public final class TableReader implements AutoCloseable {
@@ -125,9 +125,25 @@ public final class TableReader implements AutoCloseable {
         TableFile.of(rows.source(() -> {}), TableFormat.AUTO, notes), schema, annotations);
   }
 
+  /** Refuses another program's table, or a fair sample of it, if a column is in another unit. */
+  public static void checkUnits(
+      TypedRows rows, Schema schema, SchemaAnnotations annotations, List<String> accepted) {
+    try (TableReader reader = open(rows, schema, annotations)) {
+      reader
+          .file
+          .rows()
+          .forEach(row -> {
+            reader.parseOrRefuse(row);
+            reader.advice.check(row, reader.raw);
+          });
+      reader.advice.refuseOtherUnits(accepted, true);
+    }
+  }
+
   private TableReader checkingUnits(String arguments) {
     Optional<String> accept = Optional.ofNullable(TableFormat.arguments(arguments).get("accept"));
-    unitCheck = () -> advice.refuseOtherUnits(accept);
+    unitCheck =
+        () -> advice.refuseOtherUnits(accept.map(file.names()::split).orElse(List.of()), false);
     return this;
   }
 
@@ -146,11 +162,12 @@ public final class TableReader implements AutoCloseable {
                 ? saved
                 : named.filter(file -> !file.equals("none")).map(UserPath::parse));
     return Matching.open(
-        path,
-        TableFormat.of(given).fillingMerged(fillsMerged),
-        schema,
-        mapping.forInputsOf(schema),
-        new Notes(path));
+            path,
+            TableFormat.of(given).fillingMerged(fillsMerged),
+            schema,
+            mapping.forInputsOf(schema),
+            new Notes(path))
+        .keepingEmptyRows();
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.garrison.data.sources.SourcePacking;
 import dev.garrison.data.tables.StreamedTable;
 import dev.garrison.data.tables.TableCache;
 import dev.garrison.data.tables.TableFindings;
+import dev.garrison.data.tables.TableReader;
 import dev.garrison.data.tables.inference.ShardOrigin;
 import dev.garrison.data.tables.reading.BinaryCells;
 import dev.garrison.data.tables.reading.KeyName;
@@ -39,11 +40,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -216,5 +219,14 @@ public final class SparkLibrary {
   public Function<byte[], Function<byte[], double[]>> model(
       String schema, byte[] graph, byte[] weights) {
     return new RowModel(schema, graph, weights)::open;
+  }
+
+  public void checkUnits(String schema, byte[] header, List<byte[]> rows, List<String> accepted) {
+    Queue<ByteBuffer> pending = new ArrayDeque<>(rows.stream().map(ByteBuffer::wrap).toList());
+    TableReader.checkUnits(
+        BinaryCells.table("Spark's table", ByteBuffer.wrap(header), pending::poll),
+        Schema.parse(schema, Schema.FILE_NAME),
+        SchemaAnnotations.parse(schema, Schema.FILE_NAME),
+        accepted.stream().map(BinaryCells::normalize).toList());
   }
 }
