@@ -253,9 +253,9 @@ public final class LeakReview {
     return timeOrder;
   }
 
-  /** The columns of numbers on which the label depends as it does on categories. */
+  /** The columns of numbers that act as categories, and may be keys. */
   public List<NumberedCodes> codes() {
-    return List.copyOf(codes);
+    return codes.stream().filter(NumberedCodes::mayBeKey).toList();
   }
 
   /** Ends a remedy that gives {@code split-by} a column of groups. */

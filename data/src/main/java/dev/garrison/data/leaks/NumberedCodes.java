@@ -5,22 +5,26 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.statistics.Dependence;
+import dev.garrison.data.tables.inference.KeyColumn;
 import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * A column of whole numbers that is read as quantities, although the label depends on it as on
  * categories. It holds codes like a store's number, or keys like a person's.
  *
  * @param count the number of different values
+ * @param mayBeKey whether its name, its order or its many values allow for a key
  */
-public record NumberedCodes(RawColumn column, int count) {
+public record NumberedCodes(RawColumn column, int count, boolean mayBeKey) {
   private static final int MOST_ROWS = 10_000;
   private static final int MOST_COLUMNS = 50;
   private static final int ROWS_PER_CODE = 3;
@@ -39,7 +43,7 @@ public record NumberedCodes(RawColumn column, int count) {
   private static final double MOST_KEPT = 0.55;
 
   static List<NumberedCodes> in(RawTable table, Set<String> skipped) {
-    int[] rows = table.spread(MOST_ROWS);
+    int[] rows = withoutCopies(table, table.spread(MOST_ROWS));
     Dependence label = table.dependence(table.label(), rows);
     List<NumberedCodes> found = new ArrayList<>();
     int examined = 0;
@@ -58,10 +62,20 @@ public record NumberedCodes(RawColumn column, int count) {
         continue;
       }
       if (commonValues(values) >= LEAST_VALUES && actAsCategories(values, codes, label)) {
-        found.add(new NumberedCodes(column, codes.length));
+        boolean mayBeKey =
+            column.namedAsCode() || Blocks.nameSeries(values) || codes.length >= KeyColumn.MANY;
+        found.add(new NumberedCodes(column, codes.length, mayBeKey));
       }
     }
     return found;
+  }
+
+  /** Among copies of rows, any column of many values would seem to decide the label. */
+  private static int[] withoutCopies(RawTable table, int[] rows) {
+    Set<List<Double>> seen = new HashSet<>();
+    return IntStream.of(rows)
+        .filter(row -> seen.add(Doubles.asList(table.rows().get(row))))
+        .toArray();
   }
 
   TableNote warning() {

@@ -1,5 +1,6 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
@@ -8,6 +9,7 @@ import dev.garrison.data.tables.reading.MissingValues;
 import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.Numbers;
 import dev.garrison.data.tables.reading.Readings;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -26,6 +28,13 @@ final class Placeholders {
 
   private static final int FEW = 3;
   private static final Pattern NINES = Pattern.compile("-?9{2,}");
+
+  /** Conventional codes that count only if they recur, since they are common as real values too. */
+  private static final ImmutableSet<Double> SHORT_CODES = ImmutableSet.of(-1.0, -9.0);
+
+  /** The same among dates: the zeros of Unix and of spreadsheets, in days since 1970. */
+  private static final ImmutableSet<Double> EPOCHS =
+      ImmutableSet.of(0.0, (double) LocalDate.of(1900, 1, 1).toEpochDay());
 
   /**
    * A placeholder in one column.
@@ -110,8 +119,12 @@ final class Placeholders {
     boolean apart = different.size() > 1 && gap > others.getMax() - others.getMin();
     boolean loneNegative =
         !date && extreme <= -1 && others.getMin() >= 0 && different.size() == MANY;
+    boolean mayBeCode =
+        date ? EPOCHS.contains(extreme) : SHORT_CODES.contains(extreme) && others.getMin() >= 0;
     boolean recurs =
-        anyValue && different.size() > FEW && count >= Math.max(FEW, values.length / 100);
+        (anyValue || mayBeCode)
+            && different.size() > FEW
+            && count >= Math.max(FEW, values.length / 100);
     boolean usual =
         date
             ? MissingValues.isPlaceholderDate(cell)

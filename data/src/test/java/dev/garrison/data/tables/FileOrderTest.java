@@ -102,7 +102,8 @@ class FileOrderTest {
                         sizes[k / length] + noise() / 50,
                         levels[k / length] + noise() / 50));
 
-    assertOnBothSides(Tables.read(file, ""), 15, row -> row / length);
+    assertOnBothSides(
+        Tables.read(file, prefix.isEmpty() ? "number:outlet" : ""), 15, row -> row / length);
   }
 
   @ParameterizedTest

@@ -64,7 +64,7 @@ class NumbersAsCodesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-999,''", "9999,''", "40,codes:guessed"})
+  @CsvSource({"-999,''", "9999,''", "-9,''", "40,codes:guessed"})
   void aConventionalCodeIsMarkedAndSoIsAStoredRunsGuess(int value, String arguments) {
     assertEquals(
         List.of("seats", "placeholder(seats)"), inputs(Tables.read(seats(value), arguments)));

@@ -187,7 +187,7 @@ class TableRemediesTest {
 
   @Test
   void forTheLabel() {
-    follow(label(k -> k % 9 == 0 ? 5000 : k), "", "5000 fills", 2);
+    follow(label(k -> k % 9 == 0 ? 9999 : k), "", "9999 fills", 2);
     follow(label(k -> k == 9 ? 5000 : k), "", "if it is a real value", 1);
     follow(label(k -> "aAb".charAt(k % 3)), "", "differ only in case", 2);
     follow(label(k -> "00" + k % 30), "", "look like codes", 2);

@@ -366,7 +366,7 @@ class TableFindingsTest extends SiteTables {
     IntFunction<Object> label =
         k ->
             switch (finding) {
-              case "cap" -> k % 10 == 3 ? 20000 : random.nextInt(4000);
+              case "cap" -> k % 10 == 3 ? 99999 : random.nextInt(4000);
               case "typo" -> k == 3 ? 1234567 : random.nextInt(4000);
               case "cases" -> "CcDd".charAt(k % 4);
               default -> random.nextInt(4000);

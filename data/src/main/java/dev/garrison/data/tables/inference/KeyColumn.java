@@ -25,8 +25,10 @@ public final class KeyColumn {
   /** With fewer groups, the test rows would be those of one or two. */
   public static final int MIN_GROUPS = 10;
 
+  /** With fewer groups, only its name can mark a column as a key. */
+  public static final int MANY = 20;
+
   private static final int FEW = 5;
-  private static final int MANY = 20;
   private static final double REPEATED_SHARE = 0.05;
   private static final double SAME_LABEL = 0.9;
 

@@ -211,7 +211,9 @@ class SourceNotationTest {
       delimiter = '|',
       value = {"-999|from source \"C\"", "17250|line 122 (source \"C\")"})
   void aWarningAboutACellNamesItsSource(String cell, String warning) {
-    assertSays(warning, read(table(row -> row == 2 * EACH ? cell : "1" + row % 50), "").notes());
+    assertSays(
+        warning,
+        read(table(row -> row == 2 * EACH ? cell : "1" + row % 50), ",split:random").notes());
   }
 
   @Test
