@@ -30,7 +30,7 @@ final class Placeholders {
   private static final Pattern NINES = Pattern.compile("-?9{2,}");
 
   /** Conventional codes that count only if they recur, since they are common as real values too. */
-  private static final ImmutableSet<Double> SHORT_CODES = ImmutableSet.of(-1.0, -9.0);
+  private static final ImmutableSet<String> SHORT_CODES = ImmutableSet.of("-1", "-9");
 
   /** The same among dates: the zeros of Unix and of spreadsheets, in days since 1970. */
   private static final ImmutableSet<Double> EPOCHS =
@@ -120,7 +120,7 @@ final class Placeholders {
     boolean loneNegative =
         !date && extreme <= -1 && others.getMin() >= 0 && different.size() == MANY;
     boolean mayBeCode =
-        date ? EPOCHS.contains(extreme) : SHORT_CODES.contains(extreme) && others.getMin() >= 0;
+        date ? EPOCHS.contains(extreme) : SHORT_CODES.contains(listed) && others.getMin() >= 0;
     boolean recurs =
         (anyValue || mayBeCode)
             && different.size() > FEW
