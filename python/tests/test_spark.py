@@ -279,7 +279,7 @@ def test_a_file_in_another_unit_is_refused(spark, tmp_path):
 def test_an_estimator_that_was_saved_to_warn_of_files_refuses_them(spark, tmp_path, part):
     java = _jvm.java_class(spark, "GarrisonRegressor")
     GarrisonRegressor().save(str(tmp_path / "python"))
-    java().save(str(tmp_path / "java"))
+    java().write().save(str(tmp_path / "java"))
     for checksum in list(tmp_path.rglob("*.crc")):
         checksum.unlink()
     for file in tmp_path.glob("*/metadata/part-*"):
