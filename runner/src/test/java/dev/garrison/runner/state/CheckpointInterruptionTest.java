@@ -123,7 +123,11 @@ class CheckpointInterruptionTest {
   private void cleansUp(CheckpointStore store) throws IOException {
     Checkpoints.save(store, 30);
     assertEquals(
-        List.of("checkpoint", "digests.json", "model.ckpt-30.data-00000-of-00001", "model.ckpt-30.index"),
+        List.of(
+            "checkpoint",
+            "digests.json",
+            "model.ckpt-30.data-00000-of-00001",
+            "model.ckpt-30.index"),
         Checkpoints.files(folder));
     try (Checkpoint latest = store.latest().orElseThrow()) {
       Checkpoints.check(30, latest);
