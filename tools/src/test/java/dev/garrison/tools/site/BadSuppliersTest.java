@@ -278,9 +278,10 @@ class BadSuppliersTest {
         closer.register(node::close);
         nodes.add("\"127.0.0.1:" + node.port() + "\"");
       }
+      // A node whose shards differ from its part refuses the run, which would degrade it
       String options =
           shards(Manifest.merge(parts))
-              + " --server {\"ps\":[\"127.0.0.1:%s\"],\"workers\":[%s]} --insecure --no-wait --step-timeout none"
+              + " --server {\"ps\":[\"127.0.0.1:%s\"],\"workers\":[%s]} --insecure --no-wait --step-timeout none --max-unused-share 1"
                   .formatted(FreePorts.take(1)[0], String.join(",", nodes));
 
       assertLike(shardsControl, train(options + DEFENDED, ALL));
