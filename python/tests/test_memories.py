@@ -6,11 +6,10 @@ from pathlib import Path
 import pytest
 import torch
 from test_client_state import slowing
-from test_simulation import SETS, TEST, flat, net
+from test_simulation import flat, net
 from test_worker_isolation import changing, frozen_body, run
-from torch.nn.functional import cross_entropy
 
-from garrison import GarrisonError, simulate
+from garrison import GarrisonError
 from garrison._bridge.connection import Connection
 from garrison._simulations import memories
 
@@ -70,19 +69,17 @@ def test_a_checkpoint_without_its_states_is_passed_over(damage, capsys):
 
 @pytest.mark.timeout(120)
 def test_memory_that_runs_out_within_a_call_ends_the_run_with_its_cause(monkeypatch):
-    """Python announces a text that the heap cannot hold, while other workers wait."""
-    monkeypatch.setenv("GARRISON_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx128m")
+    """Python announces a text that the heap cannot hold, and then waits for the JVM to read on."""
+    monkeypatch.setenv("GARRISON_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx256m")
     write, calls = Connection.write, []
 
     def announcing(jvm, *values, rows=()):
-        if values == ("",) and len(calls) == 7:
-            calls.append(None)
-            values = (2**30,)
-        write(jvm, *values, rows=rows)
+        if values != ("",) or len(calls) != 7:
+            return write(jvm, *values, rows=rows)
+        write(jvm, 2**30)
+        while True:
+            jvm.read_int()
 
     monkeypatch.setattr(Connection, "write", announcing)
     with pytest.raises(GarrisonError, match="memory ran out: the Java heap"):
-        options = {"aggregator": "average", "max_step": 4, "checkpoint_dir": "-"}
-        simulate(
-            net(), SETS, cross_entropy, test=TEST, client=lambda *_: calls.append(1), **options
-        )
+        run(net(), client=lambda *_: calls.append(1))

@@ -333,7 +333,7 @@ def test_a_finished_call_frees_its_tensors_without_the_collector(client):
         tensors = (part for part in gc.get_objects() if issubclass(type(part), torch.Tensor))
         return sum(tensor.numel() >= 7777 for tensor in tensors)
 
-    model = nn.Sequential(nn.Linear(10, 7777), nn.ReLU(), nn.Linear(7777, 4))
+    model = nn.Sequential(nn.Linear(10, 7777), nn.ReLU(), nn.Linear(7777, 10))
     gc.collect()
     gc.disable()
     try:
