@@ -7,6 +7,7 @@ import torch
 from test_simulation import SETS, TEST, flat, net
 from torch import nn
 from torch.nn.functional import cross_entropy, mse_loss
+from torch.nn.utils import prune
 
 from garrison import GarrisonError, simulate
 from garrison._simulations.isolation.spares import Spares
@@ -89,6 +90,23 @@ def test_a_hook_on_a_weight_acts_on_the_copy():
     assert not masked[:160].any() and masked[160:].any()
 
 
+def test_a_lambda_on_self_means_the_copy_and_a_pruned_layer_trains():
+    class Recording(torch.nn.Module):
+        def __init__(self):
+            super().__init__()
+            self.layers, self.seen = net(), {}
+            prune.l1_unstructured(self.layers[0], "weight", 0.5)
+            self.layers[0].register_forward_hook(lambda *given: self.seen.update(first=given[2]))
+
+        def forward(self, x):
+            return self.layers(x) + self.seen["first"].mean()
+
+    own = Recording()
+    cross_entropy(own(X), Y).backward()
+    found = gradient(model := Recording(), lambda *_: 0)
+    assert found.equal(flat(weight.grad for weight in own.parameters())) and not model.seen
+
+
 def test_references_without_a_gradient_get_a_warning(capsys):
     class Recorder:
         def record(self, layer, inputs, outputs):
@@ -106,7 +124,8 @@ def test_references_without_a_gradient_get_a_warning(capsys):
         assert ("a copy trains" in capsys.readouterr().err) == warns
     trained.warn_of_own_references()
     assert not capsys.readouterr().err
-    model[2].register_forward_hook(lambda *_: model[0].weight.data.clamp_(-1, 1).sum())
+    kept = {"model": model}
+    model[2].register_forward_hook(lambda *_: kept["model"][0].weight.data.clamp_(-1, 1).sum())
     ModelCopy(model, Spares()).warn_of_own_references()
     assert "a hook or method of the model" in capsys.readouterr().err
 

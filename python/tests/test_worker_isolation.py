@@ -18,9 +18,12 @@ from torch.utils.data import Dataset, TensorDataset, random_split
 
 from garrison import GarrisonError, Site, redteam, simulate
 from garrison._simulations import frozen_base, worker_module
+from garrison._simulations.flat_model import FlatModel
 from garrison._simulations.isolation import spares
 from garrison._simulations.isolation.spares import Spares
+from garrison._simulations.isolation.stored_edits import split_storable
 from garrison._simulations.isolation.watch import Watch
+from garrison._simulations.memories import ClientMemory, Name
 from garrison.torch import run_client, save
 
 long = pytest.mark.long
@@ -176,6 +179,33 @@ def test_a_change_that_no_checkpoint_holds_stops_a_resume_by_its_name():
     assert (
         run(net(), client=hooks, checkpoint_dir="run", resume_with_changes=True).outcome.step == 6
     )
+
+
+def test_an_optimizer_on_the_model_is_no_edit_that_a_file_can_hold():
+    model = net()
+    model.optimizer = torch.optim.Adam(model.parameters())
+    whole = FlatModel(model, [name for name, _ in model.named_parameters()], [])
+    whole.load_weights(whole.copy_of_weights())
+    module, memory = (
+        worker_module.WorkerModule(whole, None, Spares()),
+        ClientMemory(Name(1, 1, 0, False)),
+    )
+    with module.lent(memory, whole.copy_of_state()):
+        model(TEST.tensors[0]).sum().backward()
+        model.optimizer.step()
+        model.rounds = [1]
+    storable, lost = split_storable(memory.edits, module.has)
+    assert lost == ["model.optimizer.state"] and list(storable["model"]) == ["model.__dict__"]
+
+
+def test_a_change_of_one_among_many_records_is_seen():
+    records = [{"x": torch.zeros(2), "label": k} for k in range(5000)]
+    watch = Watch({"data": records}, Spares())
+    for change in {"label": 0}, {"x": torch.zeros(2)}, {"new": 0}:
+        assert watch.change() is None
+        records[77].update(change)
+        assert watch.change() == f"data[77].{min(change)}"
+        watch.undo()
 
 
 def hooking(model, data, worker, round):

@@ -1,6 +1,5 @@
 """The model that trains, seen through flat tensors in the order of the JVM's rows."""
 
-import copy
 from collections.abc import Callable, Sequence
 from operator import is_
 from typing import Any, NamedTuple
@@ -10,6 +9,7 @@ from torch import Tensor
 
 from garrison._errors import GarrisonError
 from garrison._simulations.isolation.fields import has_same_form
+from garrison._simulations.module_copies import copy_module
 
 
 class Batch(NamedTuple):
@@ -77,7 +77,7 @@ class FlatModel:
     def twin(self) -> FlatModel:
         """A copy that has its own state, and shares the other weights and buffers."""
         shared = {id(tensor): tensor for tensor in self.constants()}
-        return FlatModel(copy.deepcopy(self.module, shared), self.names, self._state_names)
+        return FlatModel(copy_module(self.module, shared), self.names, self._state_names)
 
     def state(self) -> list[Tensor]:
         """Looked up each time, since a layer may replace its buffer."""

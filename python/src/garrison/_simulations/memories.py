@@ -93,7 +93,7 @@ class Memories:
     """Those of one command."""
 
     def __init__(self, folder: Path, is_shared: Callable[[Any], bool], forgives: bool) -> None:
-        """`is_shared` tells the module's tensors. `forgives` lets a worker resume without edits."""
+        """`is_shared` tells the parts of the module. `forgives` allows a resume without edits."""
         self._folder, self._is_shared, self._forgives = folder, is_shared, forgives
         self._kept: dict[int, _Kept] = {}
         self._files, self._size = itertools.count(), 0

@@ -1,6 +1,5 @@
 """Copies the user's model for training, and notices code that still means the original."""
 
-import copy
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -11,6 +10,7 @@ import torch
 from garrison._errors import GarrisonError
 from garrison._simulations.frozen_base import FrozenBase
 from garrison._simulations.isolation.spares import Spares
+from garrison._simulations.module_copies import copy_module, for_copy
 from garrison._simulations.reach import Reach
 
 LOSS_REMEDY = "write loss(outputs, targets, model), which gets the copy"
@@ -24,7 +24,7 @@ class ModelCopy:
         self._given = given
         self.base = FrozenBase(given, spares)
         self._twins: dict[int, Any] = dict(self.base.twins)
-        self.model = copy.deepcopy(given, self._twins)
+        self.model = copy_module(given, self._twins)
         self.set_mode(False)
         self._given_weights = [weight for weight in given.parameters() if weight.requires_grad]
         self._is_teacher = self._is_harmless = self._has_sought_others = False
@@ -43,7 +43,7 @@ class ModelCopy:
         ):
             if weight.requires_grad and twin is not weight:
                 for hook in (weight._backward_hooks or {}).values():
-                    twin.register_hook(hook)
+                    twin.register_hook(for_copy(hook, self._twins))
                 if getattr(weight, "_post_accumulate_grad_hooks", None):
                     _warn(f"{name}: its post-accumulate hook is ignored; use register_hook")
 

@@ -1,6 +1,5 @@
 """The layers that stay with each worker, and the scores of each honest worker's own model."""
 
-import copy
 import math
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
@@ -18,6 +17,7 @@ from garrison._simulations.examples import Examples
 from garrison._simulations.isolation.spares import Spares
 from garrison._simulations.isolation.watch import Watch
 from garrison._simulations.memories import ClientMemory, Memories, Name
+from garrison._simulations.module_copies import copy_module
 from garrison._simulations.reports import PersonalModel
 from garrison._simulations.score_names import STANDARD
 from garrison._simulations.task import Task
@@ -131,7 +131,7 @@ class PersonalModels:
 
 
 def _joined(shared: Callable[[], Any], local: Mapping[str, Any], edits: dict[str, Any]) -> Any:
-    model = copy.deepcopy(shared())
+    model = copy_module(shared(), {})
     if edits:
         Watch({MODEL: model}, Spares(), enters_tensors=True).apply(edits)
         # A parameter that the worker has replaced has the values of its last round

@@ -91,10 +91,6 @@ def _watch_of_code(*watches: Watch) -> Watch:
 @contextmanager
 def probing(model: Any, others: Mapping[str, Any], spares: Spares) -> Iterator[None]:
     """For a call that the user's own loop would not make, and which must leave no trace."""
-    if any(map(torch.nn.parameter.is_lazy, (*model.parameters(), *model.buffers()))):
-        # The first call makes its weights
-        yield
-        return
     trained = [weight for weight in model.parameters() if weight.requires_grad]
     loaded = [*trained, *model.buffers()]
     values = [tensor.detach().clone() for tensor in loaded]

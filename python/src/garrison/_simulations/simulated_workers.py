@@ -363,7 +363,7 @@ class SimulatedWorkers:
         self._code.copy.set_mode(True)
         self._flat.load_weights(self._flat.copy_of_weights())
         module = self._module = WorkerModule(self._flat, self._loss.given, self._code.spares)
-        memories = Memories(self._folder, module.has_memory_of, self.resumes_with_changes)
+        memories = Memories(self._folder, module.has, self.resumes_with_changes)
         self._memories, data, attacked = memories, self._data, self._attacked
         fitting = self._objective.eval_batch_size(int(self.batch_size or _DEFAULT_BATCH))
         self._scores = ModelScores(

@@ -44,8 +44,11 @@ class WorkerModule:
             for ending in (VALUES, DATA)
         }
 
-    def has_memory_of(self, tensor: Tensor) -> bool:
-        return has_storage(tensor) and _address(tensor) in self._storages
+    def has(self, part: Any) -> bool:
+        """Whether all workers share an object, or a tensor's memory."""
+        if isinstance(part, Tensor) and has_storage(part) and _address(part) in self._storages:
+            return True
+        return any(id(part) in watch.parts.objects for watch in (self.watch, self.loss_watch))
 
     @contextmanager
     def lent(

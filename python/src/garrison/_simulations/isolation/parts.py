@@ -38,7 +38,7 @@ _REGISTRIES = "_modules", "_parameters", "_buffers"
 
 
 class Parts:
-    """Each part is named by its shortest path from a root, which is the same in every process."""
+    """Each part is named by a short path from a root, which is the same in every process."""
 
     def __init__(
         self,
@@ -63,6 +63,10 @@ class Parts:
         """The objects whose state cannot be seen, like iterators."""
         self._enters_code, self._enters_tensors = enters_code, enters_tensors
         waiting = deque(roots.items())
+        # A layer has its usual name, even if a bound method leads there sooner
+        for path, root in roots.items():
+            if issubclass(type(root), torch.nn.Module):
+                waiting += root.named_modules(prefix=path)
         while waiting:
             path, value = waiting.popleft()
             if id(value) in skipped:

@@ -1,8 +1,10 @@
 """Tells the edits that a file can hold without a pickle from those like a hook or a new layer."""
 
+from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Any
 
+import numpy as np
 import torch
 
 from garrison._client_state import pack
@@ -18,10 +20,10 @@ def split_storable(
     lost, seen = [], set[int]()
     for key, edits in kept.items():
         for path, edit in edits.items():
-            tensors = list(_tensors(edit))
-            # A file would turn a second name of a tensor into a copy
-            has_alias = any(map(is_shared, tensors)) or not seen.isdisjoint(map(id, tensors))
-            seen.update(map(id, tensors))
+            parts = list(_mutable_parts(edit))
+            # A file would turn a second name of an object into a copy, also an optimizer's key
+            has_alias = any(map(is_shared, parts)) or not seen.isdisjoint(map(id, parts))
+            seen.update(map(id, parts))
             if has_alias or not _can_pack(edit):
                 lost.append(path.removesuffix(".__dict__"))
             else:
@@ -40,7 +42,11 @@ def restored(kept: dict[str, Edits]) -> dict[str, Edits]:
 
 
 def tensor_bytes(tree: Any) -> int:
-    return sum(tensor.numel() * tensor.element_size() for tensor in _tensors(tree))
+    return sum(
+        tensor.numel() * tensor.element_size()
+        for tensor in _mutable_parts(tree)
+        if torch.is_tensor(tensor)
+    )
 
 
 def _can_pack(edit: Any) -> bool:
@@ -51,11 +57,14 @@ def _can_pack(edit: Any) -> bool:
     return True
 
 
-def _tensors(tree: Any) -> Iterator[Any]:
+def _mutable_parts(tree: Any) -> Iterator[Any]:
     seen, waiting = set(), [tree]
     while waiting:
-        if isinstance(value := waiting.pop(), torch.Tensor):
+        value = waiting.pop()
+        if isinstance(value, torch.Tensor | np.ndarray):
             yield value
-        elif isinstance(value, dict | list | tuple) and id(value) not in seen:
+        elif isinstance(value, dict | list | tuple | set | deque) and id(value) not in seen:
             seen.add(id(value))
-            waiting += value.values() if isinstance(value, dict) else value
+            waiting += [*value, *value.values()] if isinstance(value, dict) else value
+            if not isinstance(value, tuple):
+                yield value

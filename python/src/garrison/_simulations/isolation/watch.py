@@ -1,5 +1,6 @@
 """Notices what a call changes within some objects, takes it back, and repeats it later."""
 
+import copy
 import math
 from collections import OrderedDict
 from collections.abc import Container, Iterable, Iterator, Mapping
@@ -28,6 +29,8 @@ LARGE = 2**26
 """Bytes of shared tensors of which a worker may have its own copies."""
 VALUES = "[...]"
 """Ends the path of a tensor's or an array's values."""
+# With more containers, a data set consists of records
+_MANY = 4096
 
 
 class Watch:
@@ -60,7 +63,9 @@ class Watch:
         # Most are a layer's empty dictionaries of hooks
         self._filled = [container for container in self._containers if len(container)]
         self._dicts = [container for container in self._filled if isinstance(container, dict)]
-        self._entries = list(self._all_entries())
+        has_records = len(self._containers) > _MANY and not self._entering
+        self._copies = list(map(copy.copy, self._containers)) if has_records else None
+        self._entries = [] if has_records else list(self._all_entries())
         self._values = [field.get() for field in parts.fields]
         loaded = {_storage(t) for t in parts.tensors.values() if id(t) in self._reloaded} - {None}
         kept = {
@@ -82,6 +87,12 @@ class Watch:
         return chain(*self._filled, *map(dict.values, self._dicts))
 
     def _containers_look_same(self) -> bool:
+        if self._copies is not None:
+            # Several times faster, but it takes a replaced entry that is equal for the same
+            try:
+                return self._containers == self._copies
+            except RuntimeError, ValueError:  # The truth of two tensors or arrays is ambiguous
+                return False
         if list(map(len, self._containers)) != self._sizes:
             return False
         return all(map(is_, self._all_entries(), self._entries, strict=True))
@@ -230,9 +241,9 @@ class Watch:
                 own.undo()
 
 
-def watch_of_copy(name: str, copy: Any, skipped: Container[int] = ()) -> Watch:
+def watch_of_copy(name: str, data: Any, skipped: Container[int] = ()) -> Watch:
     """For an object that was made for one call."""
-    return Watch({name: copy}, Spares(keeps_all=True), skipped=skipped, limit=math.inf)
+    return Watch({name: data}, Spares(keeps_all=True), skipped=skipped, limit=math.inf)
 
 
 def _inverted(spares: dict[str, Spare]) -> dict[Spare, str]:
