@@ -39,7 +39,7 @@ class Outcome:
     notes: dict[str, str]
     """Further lines, by topic."""
     suspects: list[str] | None
-    """The names of the faulty sources and of the workers with a finding. None without a folder."""
+    """The names of the sources and workers that look faulty. None without a folder."""
     workers: list[dict[str, Any]] = field(repr=False)
     """A row for each worker or site, with its `name`, `finding`, `influence` and `scores`."""
     privacy: dict[str, Any] | None
@@ -50,6 +50,9 @@ class Outcome:
     """The share of the training rows that a cluster's absent workers kept from the model."""
     sources: dict[str, Any] | None = field(default=None, repr=False)
     """With `--source`, the sources' `ranking`, and the `scores` beside pooled training."""
+
+    members: dict[str, Any] | None = field(default=None, repr=False)
+    """For sites and shards, the `count` of members and the `rows` that the model came from."""
 
     @staticmethod
     def read(folder: str | os.PathLike[str]) -> Outcome:
@@ -77,6 +80,7 @@ def read_outcome(file: Path) -> Outcome:
         _formats.check_format(file, stored["format"], _formats.OUTCOME)
         stored.setdefault("unused-share", 0.0)
         stored.setdefault("sources", None)
+        stored.setdefault("members", None)
         stored["baselines"] = _scores(stored["baselines"])
         for scored in stored, *stored["workers"]:
             scored["scores"] = _scores(scored["scores"])

@@ -43,7 +43,7 @@ class GarrisonModel(Model, ClassOutputs, HasAccept, MLReadable, MLWritable):
 
     @property
     def suspects(self) -> list[str]:
-        """With `sourceCol` the sources that look faulty, or else the workers with a finding."""
+        """With `sourceCol` the sources that look faulty, or else such workers."""
         return list(self._java.suspects())
 
     @property
