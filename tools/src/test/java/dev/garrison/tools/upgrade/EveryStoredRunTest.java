@@ -143,7 +143,9 @@ class EveryStoredRunTest {
       if (number == null) {
         assertEquals(then.get(i), now.get(i));
       } else {
-        assertEquals(number, Double.parseDouble(now.get(i)), LAST_BITS);
+        // The last bit of a float near 100 is worth more than that of a probability
+        double slack = Math.max(LAST_BITS, 4 * Math.ulp(number.floatValue()));
+        assertEquals(number, Double.parseDouble(now.get(i)), slack);
       }
     }
   }
