@@ -34,7 +34,8 @@ class PersonalModel:
 class Simulation:
     """A finished run of `simulate`. Each list of rows fits `pandas.DataFrame`."""
 
-    _model: Callable[[], Any] = field(repr=False)
+    model: Any = field(repr=False)
+    """A trained copy of the module, in evaluation mode."""
     history: list[dict[str, Any]] = field(repr=False)
     """A row for each evaluation, with its `step`, `loss`, any `accuracy`, and the other scores."""
     steps: list[dict[str, Any]] = field(repr=False)
@@ -49,11 +50,13 @@ class Simulation:
     """An entry for each honest worker, if workers are scored."""
     gradients: str | None = field(default=None, repr=False)
     """The way of the last step's gradients, like `"plain"` or `"vmap"`. None with a client."""
+    _unshare: Callable[[], Any] | None = field(default=None, repr=False, compare=False)
 
-    @property
-    def model(self) -> Any:
-        """A trained copy of the module, in evaluation mode."""
-        return self._model()
+    def __getattribute__(self, name: str) -> Any:
+        # The module shares a large frozen base with the given one until somebody wants it
+        if name == "model" and self._unshare is not None:
+            self._unshare()
+        return super().__getattribute__(name)
 
 
 @dataclass(frozen=True)

@@ -68,7 +68,9 @@ _TRAVELLING = ""
 class Trained(NamedTuple):
     """What outlives the workers of a training."""
 
-    model: Callable[[], Any]
+    model: Any
+    unshare: Callable[[], Any]
+    """Must be called before the user gets the model."""
     personal: list[PersonalModel]
     score_names: list[str]
     gradients: str | None
@@ -208,10 +210,10 @@ class SimulatedWorkers:
         self._flat.load_state(result[self._flat.dimension :])
         self._model.zero_grad()
         self._code.copy.set_mode(False)
-        model = self._code.copy.base.hand_over(self._model)
-        personal = self.personal.results(model, self._memories)
+        unshare = self._code.copy.base.hand_over(self._model)
+        personal = self.personal.results(unshare, self._memories)
         way = None if self._client else self._gradients.way
-        return Trained(model, personal, self.score_names, way)
+        return Trained(self._model, unshare, personal, self.score_names, way)
 
     def _probing(self) -> AbstractContextManager[None]:
         return probing(self._model, {LOSS: self._loss.given}, self._code.spares)

@@ -123,9 +123,8 @@ def simulate(
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
     steps = reports.csv_rows(folder / "metrics.csv") if folder else []
-    return Simulation(
-        trained.model, history, steps, result, folder, outcome, trained.personal, trained.gradients
-    )
+    further = trained.personal, trained.gradients, trained.unshare
+    return Simulation(trained.model, history, steps, result, folder, outcome, *further)
 
 
 def redteam(
