@@ -14,6 +14,7 @@ from conftest import HOME
 
 from garrison.torch import run_client
 
+pytestmark = pytest.mark.usefixtures("simulations")
 RELEASES = Path(__file__).parent / "releases"
 STORED = RELEASES / "1c6281ef"
 

@@ -395,7 +395,7 @@ def test_a_rare_value_and_a_late_branch_give_the_plain_ways_weights(case, capsys
     )
     torch.testing.assert_close(flat(found.model.parameters()), flat(plain.model.parameters()))
     named = {"padding": "plain, since the model or the loss uses an embedding's padding_idx"}
-    assert f"note: gradients: {named.get(case, 'vmap')}" in capsys.readouterr().out
+    assert f"gradients: {named.get(case, 'vmap')}" in capsys.readouterr().out
 
 
 def test_an_unknown_way_is_refused():

@@ -4,7 +4,7 @@ import re
 from typing import Any, TextIO
 
 # A note, or a line that is a sentence. A warning may be a finding about each of two defences.
-_CAVEAT = re.compile(r"note: .*|[A-Z][a-z]* .*\.")
+_CAVEAT = re.compile(r"(note|gradients): .*|[A-Z][a-z]* .*\.")
 
 
 class WithoutRepeats:

@@ -148,7 +148,8 @@ class StepGradients:
     def _say(self, text: str) -> None:
         if text not in self._said:
             self._said.add(text)
-            print(f"note: gradients: {text}", flush=True)
+            # In one piece, since another thread prints the lines of the JVM
+            print(f"gradients: {text}\n", end="", flush=True)
 
     def _compute_alone(self, state: Tensor, batches: Batches, out: Results, k: int) -> None:
         memory = batches.memories[k]
