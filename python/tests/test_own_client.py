@@ -134,8 +134,10 @@ def test_only_an_attackers_client_gets_poisoned_examples(attack, form):
         max_step=1,
     )
     by_size = {len(data): data for data in given}
-    assert len(given) == 5 and all(by_size[len(sets[k])] is sets[k] for k in (0, 1, 3, 4))
-    assert type(by_size[170]) is form
+    assert len(given) == 5 and all(type(data) is form for data in given)
+    for k in 0, 1, 3, 4:
+        honest = default_collate(list(by_size[len(sets[k])]))
+        torch.testing.assert_close(honest, UNEQUAL[k].tensors, rtol=0, atol=0)
     x, y = default_collate(list(by_size[170]))
     clean_x, clean_y = UNEQUAL[2].tensors
     if "backdoor" in str(attack):

@@ -156,6 +156,8 @@ class CatalogueRunsTest {
   void aRunFromBeforeChecksumsKeepsItsRows() throws IOException {
     Path file = run("run", "--lr 0.001 --aggregator median --max-step 2").resolve("metrics.csv");
     Files.writeString(file, Files.readString(file).replaceAll(",\\w+\n", "\n"));
+    // Such a run has no digests either
+    Files.delete(file.resolveSibling("digests.json"));
     assertEquals(
         List.of(0, 0, 16),
         checksums(run("run", "--lr 0.001 --aggregator median --max-step 1")).stream()

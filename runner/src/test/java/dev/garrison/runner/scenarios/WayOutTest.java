@@ -60,6 +60,8 @@ class WayOutTest {
                 "--nb-workers=5",
                 "--nb-decl-byz-workers=1",
                 "--nb-real-byz-workers=1",
+                // The example that breaks must be an honest worker's, since a colluder reads none
+                "--attacker-data=copied",
                 "--attack=" + Faults.Attack.class.getName(),
                 "--learning-rate-args=initial-rate:0.05",
                 "--max-step=" + steps,
