@@ -60,11 +60,11 @@ final class PaceAccount {
     return Optional.of(
         String.format(
             Locale.ROOT,
-            "%s %s delayed %s by %.1f s, for which the faster half needed %.1f s",
+            "%s %s added %.1f s to the run's %s, for which the faster half needed %.1f s",
             Phrases.firstFew(members, MAX_NAMES, names::apply),
             members.size() == 1 ? "sets the pace: it" : "set the pace: the first",
-            Phrases.count(steps, "step"),
             delays.get(members.getFirst()) / 1e9,
+            Phrases.count(steps, "step"),
             fasterHalf / 1e9));
   }
 }

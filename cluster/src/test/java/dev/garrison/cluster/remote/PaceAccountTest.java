@@ -26,7 +26,7 @@ class PaceAccountTest {
     addSteps(41, 10, 1610, 10, 12);
     assertEquals(
         Optional.of(
-            "site 1 sets the pace: it delayed 40 steps by 64.0 s, for which the faster half needed 0.4 s"),
+            "site 1 sets the pace: it added 64.0 s to the run's 40 steps, for which the faster half needed 0.4 s"),
         pace.describe());
     pace.forget(1);
     assertEquals(Optional.empty(), pace.describe());
