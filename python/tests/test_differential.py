@@ -20,7 +20,7 @@ SIZE, STEPS, RATE = 9, 5, 0.2
 
 def seeds():
     first, _, last = os.environ.get("GARRISON_DRAWS", "6").rpartition("-")
-    return range(int(first), int(last) + 1) if first else range(int(last))
+    return list(range(int(first), int(last) + 1) if first else range(int(last)))
 
 
 def draw(seed):

@@ -73,6 +73,20 @@ public final class FreshKeys {
         }
       }
     }
+    renewDigest(folder.resolve("real"));
+  }
+
+  /** A run's description has its folder and port, so its digest belongs among the fresh values. */
+  private static void renewDigest(Path run) throws IOException {
+    Path file = run.resolve("digests.json");
+    if (Files.exists(file)) {
+      JsonObject digests = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+      byte[] description = Files.readAllBytes(run.resolve("run.json"));
+      digests
+          .getAsJsonObject("sha256")
+          .addProperty("run.json", Hashing.sha256().hashBytes(description).toString());
+      Files.writeString(file, digests.toString());
+    }
   }
 
   private void issue(JsonArray certificates)
