@@ -1,8 +1,8 @@
 import csv
 import json
 import runpy
-import struct
 import shutil
+import struct
 import subprocess
 
 import keras

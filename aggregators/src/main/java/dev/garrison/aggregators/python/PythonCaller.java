@@ -104,7 +104,14 @@ public final class PythonCaller {
 
   private <T> T through(Supplier<PythonConnection> chosen, Call<T> call) {
     wire.lock();
-    PythonConnection python = chosen.get();
+    try {
+      return exchange(chosen.get(), call);
+    } finally {
+      wire.unlock();
+    }
+  }
+
+  private <T> T exchange(PythonConnection python, Call<T> call) {
     long written = python.written();
     try {
       return call.through(python);
@@ -116,8 +123,6 @@ public final class PythonCaller {
         breakOff(e);
       }
       throw e;
-    } finally {
-      wire.unlock();
     }
   }
 
