@@ -76,8 +76,8 @@ public final class FreshKeys {
     renewDigest(folder.resolve("real"));
   }
 
-  /** A run's description has its folder and port, so its digest belongs among the fresh values. */
-  private static void renewDigest(Path run) throws IOException {
+  /** A run's description has its folder and port, so its digest changes with these. */
+  static void renewDigest(Path run) throws IOException {
     Path file = run.resolve("digests.json");
     if (Files.exists(file)) {
       JsonObject digests = JsonParser.parseString(Files.readString(file)).getAsJsonObject();

@@ -73,6 +73,7 @@ final class KeyedFixtures {
       default -> throw new IllegalArgumentException("unknown fixture " + fixture);
     }
     KeyRemover.copy(here, fixture, maker.address);
+    FreshKeys.renewDigest(fixture.resolve("real"));
     // The release's servers may have left threads.
     System.exit(0);
   }
